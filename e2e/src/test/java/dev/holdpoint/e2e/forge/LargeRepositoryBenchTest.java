@@ -11,17 +11,13 @@ import dev.holdpoint.git.RefScope;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.GitShop;
-import dev.holdpoint.testing.Processes;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -38,9 +34,6 @@ final class LargeRepositoryBenchTest {
     private static final int ROUNDS = Integer.parseInt(System.getenv().getOrDefault("HOLDPOINT_BENCH_ROUNDS", "7"));
     private static final int COMMITS =
             Integer.parseInt(System.getenv().getOrDefault("HOLDPOINT_BENCH_COMMITS", "50000"));
-
-    /** Of random bytes in each commit. */
-    private static final int BYTES = 20_000;
 
     @TempDir
     private Path folder;
@@ -65,10 +58,7 @@ final class LargeRepositoryBenchTest {
         }
 
         String git(String... words) {
-            List<String> all =
-                    new ArrayList<>(List.of("git", "-c", "user.name=Ada", "-c", "user.email=ada@shop.example"));
-            all.addAll(List.of(words));
-            return Processes.must(hosted.folder(), all.toArray(String[]::new)).strip();
+            return LargeHistory.git(hosted.folder(), words);
         }
 
         void start() {
@@ -80,9 +70,9 @@ final class LargeRepositoryBenchTest {
         /** A commit to the stack on the base branch starts the next round. */
         void round() throws IOException, InterruptedException {
             int next = roles.change().getStatus().round + 1;
-            fastImport(
+            LargeHistory.fastImport(
                     hosted.folder(),
-                    out -> commit(
+                    out -> LargeHistory.commit(
                             out,
                             "main",
                             "from refs/heads/main^0\n",
@@ -126,7 +116,7 @@ final class LargeRepositoryBenchTest {
         Subject below = new Subject("History in the base branch", running);
         List<Subject> all = List.of(small, beside, below);
         try {
-            fastImport(beside.hosted.folder(), LargeRepositoryBenchTest::history);
+            LargeHistory.write(beside.hosted.folder(), COMMITS);
             mergeHistory(beside, below);
             all.forEach(Subject::start);
             for (int round = 0; round < ROUNDS; round++) {
@@ -157,54 +147,7 @@ final class LargeRepositoryBenchTest {
         TextFile.write(
                 into.hosted.folder().resolve("objects/info/alternates"),
                 from.hosted.folder().resolve("objects") + "\n");
-        String history = from.git("rev-parse", "archive");
-        into.git("read-tree", "main");
-        into.git("read-tree", "-i", "--prefix=assets/", history + ":assets");
-        String merge = into.git("commit-tree", into.git("write-tree"), "-p", history, "-p", "main", "-m", "Merge");
-        into.git("update-ref", "refs/heads/main", merge);
-    }
-
-    /** Each commit rewrites one of 1,000 files. */
-    private static void history(OutputStream out) throws IOException {
-        SplittableRandom random = new SplittableRandom(7);
-        byte[] content = new byte[BYTES];
-        int every = Math.max(1, COMMITS / 500);
-        for (int i = 0; i < COMMITS; i++) {
-            random.nextBytes(content);
-            String path = "assets/" + i % 10 + "/" + i / 10 % 10 + "/" + i / 100 % 10;
-            commit(out, "archive", "", path, content, 1_600_000_000L + i * 60L);
-            if (i % every == 0) {
-                for (String ref : List.of("refs/heads/topic-", "refs/tags/v")) {
-                    out.write(("reset " + ref + i + "\nfrom refs/heads/archive\n\n").getBytes(US_ASCII));
-                }
-            }
-        }
-    }
-
-    private static void commit(OutputStream out, String branch, String from, String path, byte[] content, long time)
-            throws IOException {
-        out.write(
-                ("commit refs/heads/" + branch + "\ncommitter Ada <ada@shop.example> " + time + " +0000\ndata 5\nEdit\n"
-                                + from + "M 100644 inline " + path + "\ndata " + content.length + "\n")
-                        .getBytes(US_ASCII));
-        out.write(content);
-        out.write("\n\n".getBytes(US_ASCII));
-    }
-
-    private interface Commands {
-        void writeTo(OutputStream out) throws IOException;
-    }
-
-    private static void fastImport(Path repository, Commands commands) throws IOException, InterruptedException {
-        Process git = new ProcessBuilder("git", "-c", "core.compression=0", "fast-import", "--quiet", "--depth=0")
-                .directory(repository.toFile())
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        try (OutputStream out = new BufferedOutputStream(git.getOutputStream(), 1 << 16)) {
-            commands.writeTo(out);
-        }
-        assertThat(git.waitFor()).as("the exit code of git fast-import").isZero();
+        LargeHistory.merge(into.hosted.folder(), from.git("rev-parse", "archive"));
     }
 
     private static double seconds(Runnable work) {

@@ -17,13 +17,20 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.Fact;
+import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.SignedEntry;
 import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.e2e.cluster.EtcdCopies;
 import dev.holdpoint.e2e.cluster.PaperPods;
+import dev.holdpoint.git.GitRemote;
+import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.git.RefScope;
+import dev.holdpoint.git.ledger.GitLedgerReader;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.testing.LargeLedger;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -38,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -68,11 +76,69 @@ final class LargeInstallation {
         SshSigner ada = key("ada");
         try (KubernetesClient installer = new Replicas(place).installer()) {
             each(stacks, number -> stack(installer, ada, "stack-" + number));
+        }
+        if (changes > 0) {
             try (KubernetesClient operator = PaperPods.roleOn(place.installed(), image, "controller")) {
-                each(changes, number -> change(operator, "ended-" + number, "stack-" + number % stacks));
+                change(operator, "ended", "stack-0");
             }
+            copies(changes - 1, stacks);
         }
         record(Stream.concat(settings.stream(), ends.stream()).toList());
+    }
+
+    private void copies(int count, int stacks) throws IOException {
+        String folder = "holdpoint.dev/infrastructurechanges/" + TestInstallation.AGENTS;
+        new EtcdCopies(place.installed().cluster()).copy(folder, "ended", count, (copy, number) -> {
+            String uid = UUID.randomUUID().toString();
+            copy.withObject("/metadata").put("name", "ended-" + number).put("uid", uid);
+            copy.withObject("/spec").putArray("stacks").add("stack-" + number % stacks);
+            expired("ended-" + number, uid);
+        });
+        TestInstallation.until(
+                () -> "the API server has the last copy",
+                () -> count == 0 || place.status("ended-" + (count - 1)).phase == Phase.Expired);
+    }
+
+    /** Adds stacks while the roles run, and returns their names once the ledger has them. */
+    List<String> recordedStacks(int count) throws IOException {
+        SshSigner ada = key("ada");
+        List<String> names =
+                IntStream.range(0, count).mapToObj(number -> "stack-" + number).toList();
+        try (KubernetesClient installer = new Replicas(place).installer()) {
+            names.forEach(name -> stack(installer, ada, name));
+        }
+        try (JGitRepository git = open()) {
+            GitLedgerReader ledger = new GitLedgerReader(git, Sha256.parse(place.rosterPin()));
+            TestInstallation.until(() -> "the ledger has " + names + " and their guards", () -> {
+                History history = ledger.read(Optional.empty());
+                return names.stream()
+                        .allMatch(name -> history.settings("InfrastructureStack", name)
+                                        .isPresent()
+                                && history.settings("DeletionGuard", name).isPresent());
+            });
+        }
+        return names;
+    }
+
+    /** Appends the ledger entries of applied changes. The roles must be stopped, and no change may have been made yet. */
+    void appliedChanges(List<String> stacks, int entries) throws IOException {
+        try (JGitRepository git = open()) {
+            History history = new GitLedgerReader(git, Sha256.parse(place.rosterPin())).read(Optional.empty());
+            new LargeLedger(history, key("attestor"), Map.of("ada", key("ada"), "ben", key("ben")))
+                    .append(place.repository(), stacks, entries, true);
+        }
+    }
+
+    /** Fetches the ledger, and no base branch. */
+    private JGitRepository open() {
+        GitRemote remote = new GitRemote(
+                place.repository().toUri().toString(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                GitRemote.Limits.USUAL);
+        return new JGitRepository(
+                place.installed().folder().resolve("ledger-" + UUID.randomUUID()), remote, RefScope.ofRole("no-base"));
     }
 
     private static void each(int count, IntConsumer work) {
@@ -151,12 +217,13 @@ final class LargeInstallation {
             change.setStatus(status);
             change = operator.resource(change).updateStatus();
         }
+        expired(name, change.getMetadata().getUid());
+    }
+
+    private void expired(String name, String uid) {
         ends.add(new ChangeEnded(
                 ChangeEnded.End.EXPIRED,
-                new ChangeEnded.Subject(
-                        TestInstallation.AGENTS + "/" + name,
-                        change.getMetadata().getUid(),
-                        0),
+                new ChangeEnded.Subject(TestInstallation.AGENTS + "/" + name, uid, 0),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -1,5 +1,7 @@
 package dev.holdpoint.e2e.path;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.holdpoint.e2e.install.Release;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -9,6 +11,9 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,6 +78,22 @@ record Replicas(TestInstallation place) {
                 .inNamespace(SYSTEM)
                 .withName("holdpoint-" + role)
                 .get();
+    }
+
+    /** The peak resident memory of a role's process, which must never have restarted. */
+    long peakMegabytes(String role) throws IOException {
+        Pod pod = pods(role).getFirst();
+        assertThat(pod.getStatus().getContainerStatuses())
+                .as(role + " never restarted")
+                .allMatch(it -> it.getRestartCount() == 0);
+        ProcessHandle process = Crash.processesOf(pod).stream()
+                .filter(it -> Crash.commandLine(it).strip().endsWith(" " + role))
+                .findFirst()
+                .orElseThrow();
+        return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")).stream()
+                .filter(line -> line.startsWith("VmHWM:"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
+                .sum();
     }
 
     String log(String role, String pod) {

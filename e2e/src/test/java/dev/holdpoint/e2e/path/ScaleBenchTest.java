@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.Phase;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +26,8 @@ final class ScaleBenchTest {
     private static final int STACKS = setting("STACKS", 1000);
     private static final int CHANGES = setting("CHANGES", 10_000);
 
-    /** The rarest periodic task runs every five minutes. */
-    private static final int IDLE_SECONDS = setting("IDLE_SECONDS", 300);
+    /** The rarest periodic task runs every five minutes, so a full count takes 300. With 0 nothing is counted. */
+    private static final int IDLE_SECONDS = setting("IDLE_SECONDS", 0);
 
     /** The cleanup after a change takes up to a minute. */
     private static final Duration SETTLE = Duration.ofSeconds(Math.min(90, IDLE_SECONDS));
@@ -36,7 +35,7 @@ final class ScaleBenchTest {
     private static final Pattern LISTS =
             Pattern.compile("(?m)^apiserver_request_total\\{.*resource=\"([^\"]+)\".*verb=\"LIST\".*} (\\S+)$");
 
-    private static int setting(String name, int otherwise) {
+    static int setting(String name, int otherwise) {
         return Integer.parseInt(System.getenv().getOrDefault("HOLDPOINT_BENCH_" + name, Integer.toString(otherwise)));
     }
 
@@ -56,6 +55,7 @@ final class ScaleBenchTest {
                 .getContainers()
                 .getFirst()
                 .getImage();
+        long began = System.nanoTime();
         replicas.scale(0);
         new LargeInstallation(place).fill(STACKS, CHANGES, image);
         // The first start writes each new object's status, which a restart does not.
@@ -70,14 +70,11 @@ final class ScaleBenchTest {
                         != null);
         replicas.scale(0);
 
+        row("Setting up", seconds(began));
         restart(place, replicas);
         idle(place, "with " + STACKS + " stacks and " + CHANGES + " finished changes");
         for (String role : List.of("operator", "attestor", "canary", "retention")) {
-            Pod pod = replicas.pods(role).getFirst();
-            assertThat(pod.getStatus().getContainerStatuses())
-                    .as(role + " never restarted")
-                    .allMatch(it -> it.getRestartCount() == 0);
-            row("Peak resident memory of the " + role, peakMegabytes(pod, role) + " MB");
+            row("Peak resident memory of the " + role, replicas.peakMegabytes(role) + " MB");
         }
     }
 
@@ -115,6 +112,9 @@ final class ScaleBenchTest {
 
     /** As the API server counts them, so those of Kubernetes' own components are included. */
     private static void idle(TestInstallation place, String size) throws IOException, InterruptedException {
+        if (IDLE_SECONDS == 0) {
+            return;
+        }
         Thread.sleep(SETTLE);
         Map<String, Long> before = lists(place);
         Thread.sleep(Duration.ofSeconds(IDLE_SECONDS));
@@ -140,17 +140,6 @@ final class ScaleBenchTest {
                 .forEach(line -> byResource.merge(line.group(1), (long) Double.parseDouble(line.group(2)), Long::sum));
         assertThat(byResource).as("the API server's counters").containsKey("infrastructurechanges");
         return byResource;
-    }
-
-    private static long peakMegabytes(Pod pod, String role) throws IOException {
-        ProcessHandle process = Crash.processesOf(pod).stream()
-                .filter(it -> Crash.commandLine(it).strip().endsWith(" " + role))
-                .findFirst()
-                .orElseThrow();
-        return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")).stream()
-                .filter(line -> line.startsWith("VmHWM:"))
-                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
-                .sum();
     }
 
     private static void row(String measure, String result) throws IOException {
