@@ -43,7 +43,7 @@ sealed interface SourceText {
             if (c == '\n') {
                 line++;
                 column = 0;
-            } else if ((c < ' ' || c > '~') && c != '\t' && !breaksLine && hides(c)) {
+            } else if ((c < ' ' || c > '~') && c != '\t' && !breaksLine && hides(c) && !joinsVisibly(text, at - 1)) {
                 return new Hostile(
                         new Spot(line, column), "it contains the invisible character U+" + "%04X".formatted(c) + ".");
             }
@@ -58,6 +58,25 @@ sealed interface SourceText {
     /** Windows editors write one, and the engines skip it in HCL files. */
     static String withoutByteOrderMark(String text) {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    /** A joiner hides nothing where it forms an emoji, or shapes a word of Persian or of an Indic script. */
+    private static boolean joinsVisibly(String text, int at) {
+        char joiner = text.charAt(at);
+        if ((joiner != 0x200C && joiner != 0x200D) || at == 0 || at + 1 == text.length()) {
+            return false;
+        }
+        int before = text.codePointBefore(at);
+        int after = text.codePointAt(at + 1);
+        boolean endsEmoji =
+                Character.isExtendedPictographic(before) || Character.isEmojiModifier(before) || before == 0xFE0F;
+        return (joiner == 0x200D && endsEmoji && Character.isExtendedPictographic(after))
+                || (isShaped(before) && isShaped(after));
+    }
+
+    /** The blocks of Arabic, and from Devanagari to Sinhala. */
+    private static boolean isShaped(int c) {
+        return (c >= 0x0620 && c <= 0x06FF) || (c >= 0x0900 && c <= 0x0DFF);
     }
 
     private static boolean hides(int c) {
