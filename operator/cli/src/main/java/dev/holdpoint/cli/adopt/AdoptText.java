@@ -177,7 +177,7 @@ public final class AdoptText {
         }
     }
 
-    private static String some(List<String> names, int most) {
+    static String some(List<String> names, int most) {
         return String.join(", ", names.subList(0, Math.min(most, names.size())))
                 + (names.size() > most ? " and " + (names.size() - most) + " more" : "");
     }

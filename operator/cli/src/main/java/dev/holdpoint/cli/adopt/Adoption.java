@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.adopt.AdoptReport.AdoptedStack;
 import dev.holdpoint.cli.adopt.AdoptReport.Skipped;
@@ -18,16 +19,19 @@ import java.util.stream.Collectors;
 
 /** Turns a checkout into stack files. Root modules are read one at a time, so memory does not grow with their files. */
 public final class Adoption {
+    private static final int MAX_FILES = 20;
     private final RepositoryIndex index;
     private final RootDiscovery found;
     private final Map<String, String> skipped;
     private final List<String> notes;
+    private final VariableFiles variables;
 
     private Adoption(RepositoryIndex index, List<String> notes) {
         this.index = index;
         this.found = new RootDiscovery(index);
         this.skipped = new TreeMap<>(found.skipped());
         this.notes = new ArrayList<>(notes);
+        this.variables = new VariableFiles(index, found);
     }
 
     /**
@@ -49,6 +53,10 @@ public final class Adoption {
             if (!file.endsWith(".yaml")) {
                 adoption.notes.add("Kept " + draft.name + ".yaml, which differs. Compare it with " + file + ".");
             }
+            if (draft.guard.isPresent()) {
+                adoption.notes.add("The guard for the prevent_destroy of " + draft.name + " is in "
+                        + files.write(draft.guard.get()) + ". Sign and apply it with the stack.");
+            }
             stacks.add(reported(draft, file));
         }
         return adoption.report(stacks);
@@ -60,6 +68,7 @@ public final class Adoption {
     /**
      * @param text the stack's file
      * @param resourceTypes of the modules that were read
+     * @param guard the guard that replaces a protection of the repository, if it has one
      */
     public record DraftedStack(
             AdoptedStack stack,
@@ -67,7 +76,8 @@ public final class Adoption {
             String text,
             Set<String> resourceTypes,
             List<LocalValues.Value> localValues,
-            Optional<Path> localState) {}
+            Optional<Path> localState,
+            Optional<GuardSpec> guard) {}
 
     /**
      * Like {@link #run}, but writes nothing. Stacks that {@code out} already has keep their names.
@@ -91,7 +101,8 @@ public final class Adoption {
                         StackFiles.text(draft, heading),
                         draft.resourceTypes,
                         draft.localValues,
-                        draft.localState.map(LocalState::file)))
+                        draft.localState.map(LocalState::file),
+                        draft.guard))
                 .toList();
         return new Preview(
                 adoption.report(drafts.stream().map(DraftedStack::stack).toList()), drafts);
@@ -119,6 +130,11 @@ public final class Adoption {
                     .ifPresent(problem -> draft.refuse(
                             "adopt-stack-invalid", problem + ". Correct the stack, or split the root module."));
             skipped.remove(draft.spec.path);
+        }
+        List<String> unused = variables.unused(drafts);
+        if (!unused.isEmpty()) {
+            notes.add("No stack uses these variable files: " + AdoptText.some(unused, MAX_FILES)
+                    + ". If your CI passes one with -var-file, add it to that stack's varFiles.");
         }
         return drafts;
     }
@@ -162,7 +178,6 @@ public final class Adoption {
         atlantis.ifPresent(config -> notes.addAll(config.notes()));
         Set<String> projects = all.stream().map(one -> one.path).collect(Collectors.toSet());
         Predicate<String> discovers = atlantis.map(AtlantisConfig::discovers).orElse(root -> true);
-        VariableFiles variables = new VariableFiles(index, found);
         for (String root : found.roots()) {
             if (!discovers.test(root)) {
                 skipped.put(root, "not a project of atlantis.yaml");

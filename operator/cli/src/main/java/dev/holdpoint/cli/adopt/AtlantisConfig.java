@@ -8,6 +8,7 @@ import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -17,6 +18,20 @@ import java.util.stream.Stream;
 /** The projects of a repository's {@code atlantis.yaml}. */
 final class AtlantisConfig {
     private static final Pattern GLOB = Pattern.compile("[*?\\[{]");
+
+    /** The other keys of a project are reported. */
+    private static final Set<String> READ = Set.of(
+            "name",
+            "dir",
+            "workspace",
+            "workflow",
+            "terraform_version",
+            "terraform_distribution",
+            "depends_on",
+            "branch",
+            "execution_order_group");
+
+    private static final Set<String> READ_AT_TOP = Set.of("version", "projects", "workflows", "autodiscover");
 
     private final RepositoryIndex index;
     private final RootDiscovery found;
@@ -43,6 +58,9 @@ final class AtlantisConfig {
     /** One deployment per project, in the order of the file. */
     List<Deployment> deployments() {
         List<Deployment> all = new ArrayList<>();
+        unread(config, READ_AT_TOP)
+                .ifPresent(keys ->
+                        notes.add("These settings of " + config.file() + " are not carried over: " + keys + "."));
         for (YamlValue project : config.get("projects").items()) {
             String dir = project.get("dir").text().orElseThrow(() -> project.wrong("this project has no dir; add it"));
             Optional<String> path = RepoPaths.resolve("", dir.replaceFirst("^/+", ""));
@@ -71,7 +89,8 @@ final class AtlantisConfig {
     private Deployment deployment(String folder, YamlValue project) {
         Deployment one = new Deployment(folder);
         one.project = project.get("name").text().orElse("");
-        one.workspace = Optional.of(project.get("workspace").text().orElse("default"));
+        String workspace = project.get("workspace").text().orElse("default");
+        one.workspace = Optional.of(workspace);
         one.engineVersion = project.get("terraform_version").text();
         one.engine = project.get("terraform_distribution")
                 .text()
@@ -80,19 +99,49 @@ final class AtlantisConfig {
         Optional<String> name = project.get("workflow").text();
         YamlValue workflow = config.get("workflows").get(name.orElse("default"));
         if (name.isPresent() && !workflow.isPresent() && !name.get().equals("default")) {
-            one.notes.add(
-                    "The Atlantis workflow " + name.get() + " is defined on the server. Copy its -var and -var-file"
-                            + " arguments to variables and varFiles.");
+            one.notes.add("The Atlantis workflow " + name.get()
+                    + " is defined on the server. Copy its -var and -var-file" + " arguments to variables and varFiles"
+                    + (workspace.equals("default") ? "." : ", and remove workspace if it selects none."));
         }
-        new AtlantisWorkflow(one).read(workflow);
+        AtlantisWorkflow steps = new AtlantisWorkflow(one);
+        steps.read(workflow);
         // Atlantis passes this file after all other arguments.
-        String automatic = RepoPaths.child(folder, "env/" + one.workspace.get() + ".tfvars");
-        if (index.has(automatic) && !one.varFiles.contains(automatic)) {
+        String automatic = RepoPaths.child(folder, "env/" + workspace + ".tfvars");
+        if (steps.hasBuiltInPlan() && index.has(automatic) && !one.varFiles.contains(automatic)) {
             one.varFiles.add(automatic);
         }
-        one.label =
-                one.workspace.filter(workspace -> !workspace.equals("default")).orElse("");
+        // Generators of atlantis.yaml name a workspace after its folder, only to give the project a lock of its own.
+        one.label = Stream.of(one.workspace.orElseThrow(), workspace)
+                .filter(it -> !it.equals("default") && !StackNames.slug(it).equals(StackNames.slug(folder)))
+                .findFirst()
+                .orElse("");
+        noteDropped(one, project);
         return one;
+    }
+
+    private void noteDropped(Deployment one, YamlValue project) {
+        project.get("branch")
+                .text()
+                .filter(branch -> !branch.matches("/\\^?\\.[*+]\\$?/"))
+                .ifPresent(
+                        branch -> one.notes.add(
+                                "Atlantis applies this project only from a branch that matches " + branch
+                                        + ". Holdpoint applies a stack from the baseBranch"
+                                        + " of its ChangeRepository; if that is another branch, give the stack a ChangeRepository of its own."));
+        project.get("execution_order_group")
+                .text()
+                .ifPresent(group -> one.notes.add("The Atlantis execution_order_group " + group
+                        + " is not carried over. List the stacks that must be applied first in upstreams."));
+        unread(project, READ)
+                .ifPresent(keys ->
+                        one.notes.add("These settings of the Atlantis project are not carried over: " + keys + "."));
+    }
+
+    private static Optional<String> unread(YamlValue settings, Set<String> read) {
+        return settings.entries().keySet().stream()
+                .filter(key -> !read.contains(key))
+                .sorted()
+                .reduce((all, key) -> all + ", " + key);
     }
 
     /** Whether Atlantis also plans root modules that are no project. */

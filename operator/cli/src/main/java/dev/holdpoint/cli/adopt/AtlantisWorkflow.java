@@ -14,16 +14,63 @@ final class AtlantisWorkflow {
     private static final Pattern FLAG = Pattern.compile("(?s)--?(var-file|var|backend-config)(?:[= ](.*))?");
     private static final Pattern ENGINE = Pattern.compile("(terraform|tofu|terragrunt)\\S*(\\s.*)?", Pattern.DOTALL);
 
+    private static final Pattern PLANS = Pattern.compile("(terraform|tofu|terragrunt)\\S*\\s(.*\\s)?plan\\b");
+    private static final Pattern SELECTS =
+            Pattern.compile("(?:workspace\\s+(?:select|new)\\s+(?:-\\S+\\s+)*|\\bTF_WORKSPACE=)([^\\s;&|]+)");
+    /** The flags that change what is planned. */
+    private static final Pattern DROPPED =
+            Pattern.compile("(?s)-(-?(?:target|exclude|replace|destroy|refresh-only|refresh|state|chdir))(=.*)?");
+
     private final Deployment deployment;
+    private final String projectWorkspace;
+    private boolean builtInPlan;
+    private boolean enginePlans;
+    private boolean selectsWorkspace;
 
     AtlantisWorkflow(Deployment deployment) {
         this.deployment = deployment;
+        this.projectWorkspace = deployment.workspace.orElseThrow();
+    }
+
+    /** Only the built-in plan step selects the project's workspace and passes {@code env/WORKSPACE.tfvars}. */
+    boolean hasBuiltInPlan() {
+        return builtInPlan;
+    }
+
+    private void checkWorkspace() {
+        if (builtInPlan || selectsWorkspace || projectWorkspace.equals("default")) {
+            return;
+        }
+        if (enginePlans) {
+            deployment.workspace = Optional.of("default");
+            deployment.notes.add(
+                    "The Atlantis workflow selects no workspace, so the project's workspace only names a lock. The stack uses the default workspace.");
+        } else {
+            deployment.notes.add(
+                    "The Atlantis workflow plans in a script. If that script selects no workspace, remove workspace from the stack.");
+        }
+    }
+
+    private void select(Optional<String> workspace) {
+        selectsWorkspace = true;
+        workspace
+                .map(this::word)
+                .filter(name -> !isComputed(name))
+                .ifPresentOrElse(
+                        name -> deployment.workspace = Optional.of(name),
+                        () -> deployment.notes.add(
+                                "The Atlantis workflow computes its workspace. Check that it is the stack's workspace."));
     }
 
     void read(YamlValue workflow) {
-        workflow.get("plan").get("steps").items().stream()
-                .filter(YamlValue::isMapping)
-                .forEach(this::step);
+        List<YamlValue> steps = workflow.get("plan").get("steps").items();
+        builtInPlan = steps.isEmpty()
+                || steps.stream()
+                        .anyMatch(step -> step.isMapping()
+                                ? step.lineOf("plan") > 0
+                                : step.oneOrMore().contains("plan"));
+        steps.stream().filter(YamlValue::isMapping).forEach(this::step);
+        checkWorkspace();
         workflow.get("apply").get("steps").items().stream()
                 .filter(YamlValue::isMapping)
                 .forEach(step -> command(step).ifPresent(this::noteIfCustom));
@@ -36,6 +83,8 @@ final class AtlantisWorkflow {
         }
         command(step).ifPresent(command -> {
             arguments(command);
+            enginePlans |= PLANS.matcher(command).find();
+            SELECTS.matcher(command).results().findFirst().ifPresent(found -> select(Optional.of(found.group(1))));
             noteIfCustom(command);
         });
         YamlValue env = step.get("env");
@@ -62,8 +111,8 @@ final class AtlantisWorkflow {
     private void environment(String name, Optional<String> value) {
         if (name.startsWith("TF_VAR_")) {
             variable(name.substring("TF_VAR_".length()), value);
-        } else if (name.equals("TF_WORKSPACE") && value.isPresent()) {
-            deployment.workspace = value;
+        } else if (name.equals("TF_WORKSPACE")) {
+            select(value);
         } else if (name.startsWith("TF_CLI_ARGS")) {
             value.ifPresent(this::arguments);
         } else if (!name.matches("(?s)(TF|TG|TERRAGRUNT|ATLANTIS)_.*")) {
@@ -75,7 +124,13 @@ final class AtlantisWorkflow {
         Iterator<String> words =
                 WORD.matcher(line).results().map(word -> word(word.group())).iterator();
         while (words.hasNext()) {
-            Matcher flag = FLAG.matcher(words.next());
+            String word = words.next();
+            Matcher dropped = DROPPED.matcher(word);
+            if (dropped.matches() && !word.equals("-refresh=true")) {
+                deployment.notes.add(
+                        "The Atlantis workflow passes -" + dropped.group(1) + ", which is not carried over.");
+            }
+            Matcher flag = FLAG.matcher(word);
             if (flag.matches() && (flag.group(2) != null || words.hasNext())) {
                 argument(flag.group(1), flag.group(2) == null ? words.next() : flag.group(2));
             }
@@ -86,7 +141,7 @@ final class AtlantisWorkflow {
         String word = QUOTED.matcher(quoted).replaceAll("$1$2");
         Map<String, String> known = Map.of(
                 "WORKSPACE",
-                deployment.workspace.orElseThrow(),
+                projectWorkspace,
                 "PROJECT_NAME",
                 deployment.project,
                 "REPO_REL_DIR",

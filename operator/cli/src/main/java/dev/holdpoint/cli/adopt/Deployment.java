@@ -15,6 +15,9 @@ final class Deployment {
     final String path;
     /** Tells it from the other deployments of its folder; empty if it is the only one. */
     String label = "";
+    /** The folders and the file name from which its label is joined. */
+    final List<String> names = new ArrayList<>();
+
     /** The name of its Atlantis project; empty if it has none. */
     String project = "";
     /** Empty if the repository does not state it. */

@@ -12,13 +12,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Chooses a stack's engine: the one that the repository pins, else the bundled OpenTofu if {@code required_version} allows it. */
 final class EngineChoice {
     private static final String OLDEST_TERRAFORM = "1.5.7";
 
     private static final Pattern EXACT = Pattern.compile("[0-9]{1,9}\\.[0-9]{1,9}\\.[0-9]{1,9}");
+
+    private static final Pattern SERIES =
+            Pattern.compile("(?:latest:\\^?|prefix:|v)?([0-9]{1,4}(?:\\.[0-9]{1,4})?)(?:\\.[x*]?|\\.\\.[*+]\\$?)?");
 
     private final ToolVersions pins;
     private final Optional<EngineSpec> given;
@@ -28,24 +33,75 @@ final class EngineChoice {
         this.given = given;
     }
 
-    /** The engine that the command line or the repository names; empty if neither does. */
+    private record Request(EngineName name, ToolVersions.Pin pin) {}
+
+    /** The engine that the command line or the repository names; empty if neither does. An inexact pin gives no version. */
     Optional<EngineSpec> pinned(Deployment deployment) {
-        Optional<String> tofu = pins.version(deployment.path, "opentofu");
-        Optional<String> terraform = pins.version(deployment.path, "terraform");
-        Optional<String> atlantis = deployment.engineVersion.flatMap(ToolVersions::exact);
-        EngineName name = deployment.engine.orElse(
-                tofu.isPresent() && (terraform.isEmpty() || atlantis.isEmpty())
-                        ? EngineName.OpenTofu
-                        : EngineName.Terraform);
-        return given.or(() -> atlantis.or(() -> name == EngineName.OpenTofu ? tofu : terraform)
-                .map(version -> engine(name, version)));
+        return given.or(() -> request(deployment)
+                .map(it ->
+                        engine(it.name(), ToolVersions.exact(it.pin().version()).orElse(null))));
+    }
+
+    private Optional<Request> request(Deployment deployment) {
+        Optional<ToolVersions.Pin> tofu =
+                pins.pins(deployment.path, "opentofu").stream().findFirst();
+        Optional<ToolVersions.Pin> terraform =
+                pins.pins(deployment.path, "terraform").stream().findFirst();
+        Optional<ToolVersions.Pin> atlantis =
+                deployment.engineVersion.map(version -> new ToolVersions.Pin("atlantis.yaml", version));
+        boolean tofuIsNearer = tofu.isPresent()
+                && (terraform.isEmpty() || (atlantis.isEmpty() && depth(tofu.get()) >= depth(terraform.get())));
+        EngineName name = deployment.engine.orElse(tofuIsNearer ? EngineName.OpenTofu : EngineName.Terraform);
+        return atlantis.or(() -> name == EngineName.OpenTofu ? tofu : terraform).map(pin -> new Request(name, pin));
+    }
+
+    private static int depth(ToolVersions.Pin pin) {
+        return RepoPaths.segments(pin.file()).size();
+    }
+
+    private Optional<EngineSpec> requested(StackDraft draft, List<String> constraints) {
+        Optional<Request> request = request(draft.deployment);
+        if (request.isPresent()
+                && draft.deployment.engine.isEmpty()
+                && Stream.of("opentofu", "terraform")
+                        .noneMatch(
+                                tool -> pins.pins(draft.deployment.path, tool).isEmpty())) {
+            draft.notes.add("The repository pins both Terraform and OpenTofu, and the stack uses "
+                    + request.get().name() + ". To choose, pass --engine.");
+        }
+        return request.map(it -> engine(
+                it.name(), ToolVersions.exact(it.pin().version()).orElseGet(() -> resolved(draft, it, constraints))));
+    }
+
+    /** A release for a pin such as {@code 1.9}, {@code latest:^1.9} or {@code ~> 1.9}. A misfit with the modules is reported later. */
+    private static String resolved(StackDraft draft, Request request, List<String> constraints) {
+        String written = request.pin().version();
+        Matcher series = SERIES.matcher(written.replace("\\", ""));
+        List<String> pinned = series.matches()
+                ? List.of("~> " + series.group(1) + ".0")
+                : VersionRange.isValid(written) ? List.of(written) : List.of();
+        List<String> all = Stream.concat(pinned.stream(), constraints.stream()).toList();
+        String version = draft.localState
+                .filter(state -> state.engine().equals(Optional.of(request.name())))
+                .flatMap(LocalState::version)
+                .filter(it -> VersionRange.allowsEngine(all, it) && VersionRange.compare(it, OLDEST_TERRAFORM) >= 0)
+                .or(() -> written.equals("min-required")
+                        ? EngineReleases.after("1.0.0", request.name(), all)
+                        : EngineReleases.newest(request.name(), all))
+                .or(() -> EngineReleases.newest(request.name(), pinned))
+                .or(() -> EngineReleases.newest(request.name(), List.of()))
+                .orElseThrow();
+        draft.notes.add(request.pin().file() + " pins " + request.name() + " " + written
+                + ", which is no exact release, so the stack uses " + version
+                + ". Set engine.version to the release that last wrote the state.");
+        return version;
     }
 
     /** Sets the engine of a stack whose modules are known. */
     void choose(StackDraft draft, LoadedModules modules, boolean hasTofuFiles) {
 
         List<String> constraints = EngineReleases.constraints(modules);
-        EngineSpec engine = pinned(draft.deployment)
+        EngineSpec engine = given.or(() -> requested(draft, constraints))
                 .or(() -> ofState(draft, constraints))
                 .orElseGet(() -> derived(draft, constraints, hasTofuFiles));
         engine.upgrades = EngineUpgrades.Allow;

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.adopt.AdoptReport.Need;
@@ -43,6 +44,12 @@ final class StackDraft {
     Optional<LocalState> localState = Optional.empty();
 
     CloudUse cloudUse = CloudUse.NONE;
+
+    /** The files that its Terragrunt unit reads. */
+    final Set<String> unitFiles = new TreeSet<>();
+
+    /** Present if the repository protects the stack in a way that only a guard can keep. */
+    Optional<GuardSpec> guard = Optional.empty();
 
     private final Set<Need> needs =
             new TreeSet<>(Comparator.comparing(Need::kind).thenComparing(Need::name));

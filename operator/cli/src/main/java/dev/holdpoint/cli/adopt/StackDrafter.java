@@ -9,6 +9,7 @@ import dev.holdpoint.api.Permission;
 import dev.holdpoint.api.PermitsSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
+import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.EditFinding;
@@ -85,9 +86,16 @@ final class StackDrafter {
         spec.repository = options.repository();
         spec.path = deployment.path;
         spec.engine = engines.pinned(deployment).orElseGet(() -> EngineChoice.engine(EngineName.OpenTofu, null));
-        spec.stage = Stages.of(Stream.concat(
-                        RepoPaths.segments(deployment.path).stream(), Stream.of(deployment.label, deployment.project))
+        spec.stage = Stages.of(Stream.of(
+                        RepoPaths.segments(deployment.path),
+                        deployment.names,
+                        List.of(deployment.label, deployment.project))
+                .flatMap(List::stream)
                 .toList());
+        if (spec.stage != Stage.Production) {
+            draft.notes.add(
+                    "The stage is " + spec.stage + ", judging by names. If this is production, set stage: Production.");
+        }
         spec.requesters = options.requesters();
         spec.policies = options.policies();
         if (options.pullRequests()) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.adopt;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.adopt.AdoptReport.Need;
 import dev.holdpoint.cli.adopt.AdoptReport.Reason;
@@ -47,8 +48,18 @@ final class StackFiles {
     String write(StackDraft draft) throws IOException {
         String text =
                 text(draft, "Written by `holdpoint adopt`. Review it, then sign it with `holdpoint settings sign`.");
+        return write(draft.name, text);
+    }
+
+    /** The same for a guard, in the folder {@code guards}. */
+    String write(GuardSpec guard) throws IOException {
+        Files.createDirectories(folder.resolve("guards"));
+        return write("guards/" + guard.stack, UnitGuard.text(guard));
+    }
+
+    private String write(String stem, String text) throws IOException {
         for (int attempt = 0; ; attempt++) {
-            String name = draft.name + ".yaml" + (attempt == 0 ? "" : attempt == 1 ? ".new" : ".new" + attempt);
+            String name = stem + ".yaml" + (attempt == 0 ? "" : attempt == 1 ? ".new" : ".new" + attempt);
             try {
                 Files.writeString(folder.resolve(name), text, StandardOpenOption.CREATE_NEW);
                 return name;

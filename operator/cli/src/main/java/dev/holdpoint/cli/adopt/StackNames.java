@@ -73,7 +73,7 @@ final class StackNames {
                 .orElseThrow();
     }
 
-    private static String slug(String text) {
+    static String slug(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")
                 .toLowerCase(Locale.ROOT)

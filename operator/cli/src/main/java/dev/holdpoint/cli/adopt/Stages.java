@@ -3,7 +3,10 @@ package dev.holdpoint.cli.adopt;
 import dev.holdpoint.api.Stage;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Reads a stack's stage from the names of its folders and environment. Production, the strictest, wins any doubt. */
 final class Stages {
@@ -11,6 +14,11 @@ final class Stages {
     private static final Set<String> STAGING = Set.of(
             "staging", "stage", "stg", "preprod", "nonprod", "nonproduction", "preproduction", "uat", "integration");
     private static final Set<String> DEVELOPMENT = Set.of("dev", "development", "sandbox", "test", "testing", "qa");
+
+    /** Top-level domains that are also stages. */
+    private static final Pattern DOMAIN = Pattern.compile("(?i).*[a-z0-9]\\.(dev|qa|test)\\.?");
+
+    private static final Set<String> ZONE_FOLDERS = Set.of("dns", "domains", "zones");
 
     private Stages() {}
 
@@ -21,13 +29,29 @@ final class Stages {
         }
         List<String> whole =
                 names.stream().map(name -> String.join("", words(name))).toList();
-        List<String> last = names.stream().map(name -> words(name).getLast()).toList();
+        // The other names of a zone's stack, such as its Atlantis project, usually repeat the domain.
+        boolean isZone = names.stream().anyMatch(name -> DOMAIN.matcher(name).matches())
+                || IntStream.range(1, names.size())
+                        .anyMatch(i -> ZONE_FOLDERS.contains(names.get(i - 1))
+                                && words(names.get(i)).size() > 1);
+        List<String> last = names.stream()
+                .map(name -> words(name).getLast())
+                .filter(word -> !isZone || !word.equals("dev"))
+                .toList();
         if (whole.stream().anyMatch(STAGING::contains) || last.contains("staging")) {
             return Stage.Staging;
         }
         return whole.stream().anyMatch(DEVELOPMENT::contains) || last.contains("dev")
                 ? Stage.Development
                 : Stage.Production;
+    }
+
+    /** The stage that one of the names is as a whole; empty if none is. */
+    static Optional<Stage> stated(List<String> names) {
+        List<String> stages = names.stream()
+                .filter(name -> words(name).size() == 1 && isEnvironment(name))
+                .toList();
+        return stages.isEmpty() ? Optional.empty() : Optional.of(of(stages));
     }
 
     static boolean isEnvironment(String name) {

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.TerragruntSpec;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.scan.VersionRange;
@@ -30,10 +31,20 @@ final class UnitNeeds {
         draft.spec.terragrunt.version = pins.version(draft.spec.path, "terragrunt")
                 .filter(pinned -> VersionRange.compare(pinned, OLDEST) >= 0)
                 .orElseGet(() -> {
-                    draft.notes.add("The repository pins no Terragrunt " + OLDEST + " or later, so the stack uses "
-                            + TESTED + ".");
+                    draft.notes.add("The repository pins no exact Terragrunt " + OLDEST
+                            + " or later, so the stack uses " + TESTED + ".");
                     return TESTED;
                 });
+        draft.unitFiles.addAll(unit.files());
+        draft.unitFiles.addAll(unit.varFiles());
+        unit.binary()
+                .map(name -> name.equals("tofu") ? EngineName.OpenTofu : EngineName.Terraform)
+                .ifPresent(engine -> draft.deployment.engine = draft.deployment.engine.or(() -> Optional.of(engine)));
+        if (unit.preventsDestroy()) {
+            draft.guard = Optional.of(UnitGuard.of(draft.name));
+            draft.notes.add(
+                    "Terragrunt's prevent_destroy has no effect in Holdpoint. Only a signed DeletionGuard keeps that protection.");
+        }
         Map<String, Boolean> readsOutputs = new TreeMap<>();
         unit.dependencyBlocks().forEach(one -> readsOutputs.merge(one.folder(), one.outputs(), Boolean::logicalOr));
         readsOutputs.forEach((folder, outputs) -> stacks.apply(folder)

@@ -268,6 +268,25 @@ public final class TerragruntUnit {
         return backend;
     }
 
+    /** Whether {@code prevent_destroy} is true, or is computed and may be. */
+    public boolean preventsDestroy() {
+        return argument("prevent_destroy")
+                .filter(value -> !value.equals(new UnitValue.Bool(false)))
+                .isPresent();
+    }
+
+    /** The {@code terraform_binary}; empty if it is not set or is computed. */
+    public Optional<String> binary() {
+        return argument("terraform_binary").flatMap(UnitValue::string);
+    }
+
+    private Optional<UnitValue> argument(String name) {
+        return merged.reversed().stream()
+                .map(file -> file.argument(name))
+                .filter(value -> !value.isAbsent())
+                .findFirst();
+    }
+
     /** The environment variables that {@code get_env} reads without a default. */
     public Set<String> environment() {
         return Collections.unmodifiableSet(reader.requiredEnvironment);
