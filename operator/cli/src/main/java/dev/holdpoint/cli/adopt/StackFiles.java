@@ -51,7 +51,7 @@ final class StackFiles {
         return write(draft.name, text);
     }
 
-    /** The same for a guard, in the folder {@code guards}. */
+    /** The same for a guard, which is written to a subfolder. */
     String write(GuardSpec guard) throws IOException {
         Files.createDirectories(folder.resolve("guards"));
         return write("guards/" + guard.stack, UnitGuard.text(guard));

@@ -4,13 +4,15 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The name and the id by which people find an existing resource in its cloud's console. */
 final class CloudName {
     /** Where resources without a name of their own usually have one. */
-    static final List<String> LABELS = List.of("display_name", "tags.Name", "tags.name", "labels.name");
+    private static final List<String> LABELS = List.of("display_name", "tags.Name", "tags.name", "labels.name");
 
     private static final int LONGEST_ID = 1_000;
 
@@ -42,6 +44,16 @@ final class CloudName {
                                 .filter(text -> text.length() <= LONGEST_ID
                                         && redactor.string(text).equals(text))
                                 .isPresent());
+    }
+
+    /** The part of an attribute that names the resource, such as the tag {@code Name}; nothing if it has none. */
+    static Value label(String attribute, Value value) {
+        if (value instanceof Value.Fields(var entries)) {
+            Map<String, Value> naming = new TreeMap<>(entries);
+            naming.keySet().removeIf(key -> !LABELS.contains(attribute + "." + key));
+            return Value.Fields.of(naming);
+        }
+        return LABELS.contains(attribute) ? value : Value.nothing();
     }
 
     private static Optional<Value> first(ClassifiedChange one, Stream<String> paths) {

@@ -197,7 +197,7 @@ record ResourceDiff(String shown, String collapsed) {
                             .noneMatch(name -> isName(name) && old(name).equals(id)))
                     .isPresent();
             for (String name : names) {
-                Value label = label(name);
+                Value label = CloudName.label(name, old(name));
                 if (isName(name)
                         || (showsId && name.equals("id"))
                         || (keys.isAccess(name) && !one.facts().holds().stateful())) {
@@ -208,16 +208,6 @@ record ResourceDiff(String shown, String collapsed) {
                     unchanged++;
                 }
             }
-        }
-
-        /** The part of an attribute that names the resource, such as the tag {@code Name}; nothing if it has none. */
-        private Value label(String name) {
-            if (old(name) instanceof Value.Fields(var entries)) {
-                Map<String, Value> naming = new TreeMap<>(entries);
-                naming.keySet().removeIf(key -> !CloudName.LABELS.contains(name + "." + key));
-                return Value.Fields.of(naming);
-            }
-            return CloudName.LABELS.contains(name) ? old(name) : Value.nothing();
         }
 
         private void changes(List<String> names) {
