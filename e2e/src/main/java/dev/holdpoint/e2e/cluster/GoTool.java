@@ -1,6 +1,7 @@
 package dev.holdpoint.e2e.cluster;
 
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A program written in Go that the demo or the tests run. It comes from conda-forge, or is built from a Go module of
@@ -24,6 +25,10 @@ public enum GoTool {
     GITEA("gitea", "", ""),
     /** An S3 store with object lock, from conda-forge only. */
     MINIO("minio", "", "");
+
+    /** The programs of a native cluster. */
+    public static final Set<GoTool> OF_A_CLUSTER =
+            Set.of(ETCD, KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER, KUBELET, KUBECTL);
 
     private final String program;
     private final String module;

@@ -118,7 +118,7 @@ public final class NativeCluster implements LocalCluster {
             if (site.onOwnAddress()) {
                 network.addAddress();
             }
-            buildTools();
+            GoTool.OF_A_CLUSTER.forEach(tools::binary);
             switch (pods) {
                 case Pods.Run() -> startWithNode(installation);
                 case Pods.DoNotRun(String reason) -> {
@@ -130,17 +130,6 @@ public final class NativeCluster implements LocalCluster {
                 }
             }
         });
-    }
-
-    private void buildTools() {
-        Stream.of(
-                        GoTool.ETCD,
-                        GoTool.KUBE_APISERVER,
-                        GoTool.KUBE_CONTROLLER_MANAGER,
-                        GoTool.KUBE_SCHEDULER,
-                        GoTool.KUBELET,
-                        GoTool.KUBECTL)
-                .forEach(tools::binary);
     }
 
     private void startWithNode(ClusterInstallation installation) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** What a machine must have so that pods run on it, each condition with the sentence that says which one failed. */
-final class NodeRequirements {
+public final class NodeRequirements {
     /** Programs and the Debian packages that bring them. */
     private static final Map<String, String> PACKAGES = new TreeMap<>(Map.of(
             "containerd", "containerd",
@@ -36,7 +36,7 @@ final class NodeRequirements {
     private NodeRequirements() {}
 
     /** Changes nothing. */
-    static Pods probe() {
+    public static Pods probe() {
         if (!System.getProperty("os.name").equals("Linux")) {
             return new Pods.DoNotRun("a kubelet needs Linux, this is " + System.getProperty("os.name"));
         }
@@ -62,7 +62,7 @@ final class NodeRequirements {
     }
 
     /** Installs what is missing, aloud. */
-    static void install(Progress progress) {
+    public static void install(Progress progress) {
         List<String> missing = missingPackages();
         if (missing.isEmpty()) {
             return;

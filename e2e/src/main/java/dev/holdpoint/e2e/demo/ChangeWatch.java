@@ -1,16 +1,48 @@
 package dev.holdpoint.e2e.demo;
 
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Follows changes in the cluster, for a demo that must stop with an explanation when one does not go on. */
-record ChangeWatch(Kube admin, Show show) {
+record ChangeWatch(Kube admin, KubernetesClient client, Show show) implements AutoCloseable {
     /** A fake AWS takes 80 s for a database alone. */
     static final Duration PATIENCE = Duration.ofMinutes(10);
 
+    static ChangeWatch of(DemoSite site, Kube admin, Show show) {
+        return new ChangeWatch(
+                admin,
+                new KubernetesClientBuilder()
+                        .withHttpClientFactory(new JdkHttpClientFactory())
+                        .withConfig(Config.fromKubeconfig(
+                                site.cluster().adminKubeconfig().toFile()))
+                        .build(),
+                show);
+    }
+
+    /** Not by kubectl: starting it for each poll would take a processor from the pods that the demo waits for. */
+    Optional<ChangeStatus> status(String change) {
+        return Optional.ofNullable(client.resources(InfrastructureChange.class)
+                        .inNamespace("holdpoint-agents")
+                        .withName(change)
+                        .get())
+                .map(InfrastructureChange::getStatus);
+    }
+
     String phase(String change) {
-        return admin.status(change, ".phase");
+        return status(change).map(status -> status.phase).map(Phase::name).orElse("");
+    }
+
+    String message(String change) {
+        return status(change).map(status -> status.message).orElse("");
     }
 
     void awaitPhase(String change, String phase) {
@@ -22,7 +54,7 @@ record ChangeWatch(Kube admin, Show show) {
         awaitPhase(change, "Applied");
         Polling.until(
                 PATIENCE,
-                () -> admin.status(change, ".message").equals("applied and merged")
+                () -> message(change).equals("applied and merged")
                         && admin.status(change, ".nextActor").equals("nobody"));
     }
 
@@ -31,9 +63,13 @@ record ChangeWatch(Kube admin, Show show) {
         Polling.until(PATIENCE, () -> done.getAsBoolean() || hopeless.contains(phase(change)));
         if (!done.getAsBoolean()) {
             show.typed("anybody", "kubectl get ichg " + change + " -o jsonpath='{.status}'", admin.status(change, ""));
-            throw new IllegalStateException(
-                    "the change " + change + " did not " + what + ": " + admin.status(change, ".message"));
+            throw new IllegalStateException("the change " + change + " did not " + what + ": " + message(change));
         }
+    }
+
+    @Override
+    public void close() {
+        client.close();
     }
 
     /** One value of a stack's StackState; empty when it is not there. */

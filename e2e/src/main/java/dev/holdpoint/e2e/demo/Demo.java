@@ -1,6 +1,7 @@
 package dev.holdpoint.e2e.demo;
 
 import dev.holdpoint.e2e.cluster.Command;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +26,7 @@ public final class Demo {
         this.agent = DemoAgent.of(site, admin);
         this.reviewers = new Reviewers(site, show);
         this.script = Script.of(admin);
-        this.changes = new ChangeWatch(admin, show);
+        this.changes = ChangeWatch.of(site, admin, show);
     }
 
     /**
@@ -33,9 +34,9 @@ public final class Demo {
      * command: whoever started it is told where to look.
      */
     public int play() {
-        try {
+        try (changes) {
             acts();
-        } catch (IllegalStateException | UncheckedIOException e) {
+        } catch (IllegalStateException | KubernetesClientException | UncheckedIOException e) {
             show.check("the demo goes on: " + e.getMessage(), false);
         }
         return show.failures();

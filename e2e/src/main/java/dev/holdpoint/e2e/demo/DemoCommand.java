@@ -1,6 +1,7 @@
 package dev.holdpoint.e2e.demo;
 
 import dev.holdpoint.e2e.aws.FakeAws;
+import dev.holdpoint.e2e.cluster.Beside;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClusterTrouble;
 import dev.holdpoint.e2e.cluster.GoTool;
@@ -83,7 +84,13 @@ public final class DemoCommand implements Callable<Integer> {
         // A stopped cluster gives its place up; the next one takes whichever is free.
         LocalCluster cluster = providers.cluster(name, null);
         cluster.up(installation);
-        installation.install(cluster);
+        // The launcher's first command after a build makes a class archive. That fits in the wait for the roles' pods.
+        Beside.run(
+                () -> dev.holdpoint.e2e.cluster.Command.of(
+                                root.resolve("holdpoint").toString(), "version")
+                        .within(ChangeWatch.PATIENCE)
+                        .run(),
+                () -> installation.install(cluster));
         Show show = new Show(out);
         Path folder = cache.folder("clusters", name, "demo");
         DemoSite site = DemoSite.of(cluster, installation, tools, root.resolve("holdpoint"), folder, aws);

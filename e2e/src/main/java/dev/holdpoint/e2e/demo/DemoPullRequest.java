@@ -18,7 +18,10 @@ record DemoPullRequest(GiteaServer gitea, ChangeWatch changes, String change, St
         changes.await(
                 change,
                 "get a pull request",
-                () -> !admin.status(change, ".pullRequest.url").isEmpty(),
+                () -> changes.status(change)
+                        .map(status -> status.pullRequest)
+                        .map(pull -> pull.url)
+                        .isPresent(),
                 Set.of("Failed"));
         return new DemoPullRequest(
                 gitea,

@@ -4,6 +4,7 @@ import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.forge.GiteaServer;
 import dev.holdpoint.e2e.install.ExampleShop;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -48,7 +49,7 @@ public final class ExampleDemo {
         this.admin = Kube.by(site.kubectl(), site.cluster().adminKubeconfig());
         this.agent = DemoAgent.of(site, admin);
         this.reviewers = new Reviewers(site, show);
-        this.changes = new ChangeWatch(admin, show);
+        this.changes = ChangeWatch.of(site, admin, show);
         this.gitea = shop.gitea(site.cluster());
         this.existing = existing;
         this.shop = shop;
@@ -56,7 +57,7 @@ public final class ExampleDemo {
 
     /** Plays all steps and returns how many checks failed. */
     public int play() {
-        try {
+        try (changes) {
             // A second play on the same cluster finds the states imported.
             List<String> empty = ExampleShop.STACKS.stream()
                     .filter(stack -> serial(stack).isEmpty())
@@ -68,7 +69,7 @@ public final class ExampleDemo {
             destroyTheDatabase();
             audit();
             openTheConsole();
-        } catch (IllegalStateException | UncheckedIOException e) {
+        } catch (IllegalStateException | KubernetesClientException | UncheckedIOException e) {
             show.check("the demo goes on: " + e.getMessage(), false);
         }
         return show.failures();
@@ -167,7 +168,7 @@ public final class ExampleDemo {
         changes.await(
                 production,
                 "wait for staging",
-                () -> admin.status(production, ".message").contains("staging"),
+                () -> changes.message(production).contains("staging"),
                 Set.of("Applying", "Applied", "Failed"));
         show.typed(
                 "agent",

@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 
 /** Looks until it is so, with an end. */
 final class Polling {
-    private static final Duration POLL = Duration.ofMillis(400);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private Polling() {}
 

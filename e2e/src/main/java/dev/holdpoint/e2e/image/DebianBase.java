@@ -22,7 +22,7 @@ import java.util.List;
  *
  * @see <a href="https://github.com/moby/docker-image-spec">the image tar of docker save</a>
  */
-final class DebianBase {
+public final class DebianBase {
     private static final String SUITE = "bookworm";
     private static final List<String> NOT_NEEDED = List.of(
             "usr/share/doc",
@@ -38,12 +38,12 @@ final class DebianBase {
     private final Cache cache;
     private final Progress progress;
 
-    DebianBase(Cache cache, Progress progress) {
+    public DebianBase(Cache cache, Progress progress) {
         this.cache = cache;
         this.progress = progress;
     }
 
-    Path tar() {
+    public Path tar() {
         Path folder = cache.folder("images", "debian-" + SUITE + "-1");
         Path tar = folder.resolve("base.tar");
         if (!Files.exists(tar)) {

@@ -152,13 +152,15 @@ public final class LocalInstallation implements ClusterInstallation {
         return cache.folder("clusters", name, "git");
     }
 
-    /** The Git server and its people. */
+    /** The Git server and its people, and Holdpoint's image, whose build needs no cluster either. */
     @Override
     public void surround(LocalCluster cluster) {
         if (cluster.pods() instanceof Pods.Run) {
-            example.ifPresentOrElse(
-                    shop -> progress.step("starting Gitea", () -> shop.start(cluster)),
-                    () -> new LocalGitServer(gitFolder()).start(cluster, daemons(), people(), estate()));
+            Beside.run(
+                    new Images(root, cache, progress)::holdpoint,
+                    () -> example.ifPresentOrElse(
+                            shop -> progress.step("starting Gitea", () -> shop.start(cluster)),
+                            () -> new LocalGitServer(gitFolder()).start(cluster, daemons(), people(), estate())));
         }
     }
 

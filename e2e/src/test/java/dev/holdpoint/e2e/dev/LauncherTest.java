@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -107,6 +108,27 @@ class LauncherTest {
         assertThat(line.execute(("dist " + words.replace("DIGEST", "1".repeat(64))).split(" ")))
                 .isEqualTo(2);
         assertThat(err.toString()).contains(message);
+    }
+
+    /** The launcher compiles them before Maven has fetched any library. */
+    @Test
+    void the_demos_downloads_need_only_the_jdk(@TempDir Path classes) {
+        Path sources = ROOT.resolve("e2e/src/main/java");
+        Command.Result result = Command.of(
+                        Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
+                        "-J-XX:TieredStopAtLevel=1",
+                        "-encoding",
+                        "UTF-8",
+                        "-proc:none",
+                        "-d",
+                        classes.toString(),
+                        "-sourcepath",
+                        sources.toString(),
+                        sources.resolve("dev/holdpoint/e2e/demo/DemoDownloads.java")
+                                .toString())
+                .attempt();
+
+        assertThat(result.ok()).as(result.output()).isTrue();
     }
 
     @Test

@@ -35,7 +35,7 @@ public final class RunRehearsal implements RunClient {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final byte[] PLAN = "a plan".getBytes(StandardCharsets.UTF_8);
 
-    /** A pod that was started for a round has its assignment by then, and no processor time to spare. */
+    /** A pod that was started for a round usually has its assignment by then, and no processor time to spare. */
     private static final Duration IDLE = Duration.ofSeconds(3);
 
     private final RunPaths paths;

@@ -1,0 +1,54 @@
+package dev.holdpoint.e2e.demo;
+
+import dev.holdpoint.e2e.cluster.Beside;
+import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.ClusterTrouble;
+import dev.holdpoint.e2e.cluster.GoTool;
+import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.e2e.cluster.NodeRequirements;
+import dev.holdpoint.e2e.cluster.Pods;
+import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.image.DebianBase;
+import dev.holdpoint.e2e.image.JavaRuntime;
+import dev.holdpoint.e2e.registry.CondaProvider;
+import java.nio.file.Path;
+
+/**
+ * Fills the cache with everything that the demo needs and that does not depend on Holdpoint's jar. The launcher compiles
+ * this class by itself and runs it while Maven builds, so it may use only classes that need nothing but the JDK.
+ */
+public final class DemoDownloads {
+
+    private DemoDownloads() {}
+
+    /** The argument is the project's root. */
+    public static void main(String[] arguments) {
+        if (!(NodeRequirements.probe() instanceof Pods.Run)) {
+            return;
+        }
+        Cache cache = Cache.ofThisMachine();
+        Progress progress = new Progress(System.err, cache);
+        try {
+            Beside.run(
+                    () -> {
+                        NodeRequirements.install(progress);
+                        new DebianBase(cache, progress).tar();
+                    },
+                    () -> {
+                        programs(new GoTools(Path.of(arguments[0]), cache, progress), cache, progress);
+                        new JavaRuntime(cache, progress).folder();
+                    });
+        } catch (ClusterTrouble e) {
+            progress.say("a download failed, and is tried again after the build: " + e.getMessage());
+        }
+    }
+
+    private static void programs(GoTools tools, Cache cache, Progress progress) {
+        GoTool.OF_A_CLUSTER.forEach(tools::binary);
+        tools.binary(GoTool.TOFU);
+        if (tools.unavailable(GoTool.GITEA).isEmpty()) {
+            tools.binary(GoTool.GITEA);
+            CondaProvider.RANDOM.install(cache, progress);
+        }
+    }
+}
