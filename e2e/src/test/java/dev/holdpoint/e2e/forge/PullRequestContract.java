@@ -251,7 +251,6 @@ abstract class PullRequestContract extends OnForge {
     @Test
     void a_pull_request_that_somebody_else_opened_from_our_branch_is_replaced() throws IOException {
         shop().roles.publish();
-        shop.world.git.atServer("branch", ForgeShop.BRANCH, shop.status().branch.changeCommit);
         hosted.open("ben", ForgeShop.BRANCH, "Harmless", "<!-- holdpoint:change  " + ShopWorld.UID + " -->");
 
         settle();
