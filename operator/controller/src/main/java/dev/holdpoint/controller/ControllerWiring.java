@@ -121,8 +121,8 @@ public final class ControllerWiring {
 
         this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
 
-        this.pullRequests =
-                new ChangeReconciler(new SkipUnchanged(pullRequestRole, poller), new Changes(parts.client()));
+        this.pullRequests = new ChangeReconciler(
+                new SkipUnchanged(pullRequestRole, poller, pullRequestRole::version), new Changes(parts.client()));
         this.intake = executor -> {
             poller.run();
             pullRequestRole.takeIn(executor);

@@ -83,6 +83,11 @@ public final class PullRequestRole implements Role {
         return new PullRequestMerge(parts);
     }
 
+    /** Differs whenever the change's pull request may need an update. */
+    public String version(InfrastructureChange change) {
+        return ShownState.version(change, parts.client().getKubernetesSerialization());
+    }
+
     /** Turns updated pull requests into changes. To be called after each poll, by one thread. */
     public void takeIn(Executor executor) {
         intake.run(executor);

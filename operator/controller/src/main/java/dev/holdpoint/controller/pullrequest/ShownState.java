@@ -3,8 +3,12 @@ package dev.holdpoint.controller.pullrequest;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.review.text.PullRequestText;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -16,21 +20,36 @@ final class ShownState {
 
     private ShownState() {}
 
-    /**
-     * Empty unless the change waits for people. The message counts only as far as the comment shows it, because a restarted
-     * attestor rewrites the message of every change.
-     */
+    /** Empty unless the change waits for people. */
     static Optional<String> of(InfrastructureChange change, KubernetesSerialization json) {
-        if (!AT_REST.contains(change.getStatus().phase) || change.getStatus().pullRequest == null) {
-            return Optional.empty();
-        }
+        return AT_REST.contains(change.getStatus().phase) && change.getStatus().pullRequest != null
+                ? Optional.of(describe(change, json))
+                : Optional.empty();
+    }
+
+    /** Differs whenever the pull request may need an update. The progress of a plan's runs is not shown, and so does not count. */
+    static String version(InfrastructureChange change, KubernetesSerialization json) {
+        ChangeStatus status = change.getStatus();
+        boolean planning = status != null
+                && status.phase == Phase.Planning
+                && status.pullRequest != null
+                && !ParentChanges.isSplit(change)
+                && !ChangeGroup.isMember(change);
+        return planning
+                ? Sha256.of(describe(change, json).getBytes(StandardCharsets.UTF_8))
+                        .hex()
+                : change.getMetadata().getResourceVersion();
+    }
+
+    /** The message counts only as far as the comment shows it, because a restarted attestor rewrites the message of every change. */
+    private static String describe(InfrastructureChange change, KubernetesSerialization json) {
         ChangeStatus status = json.clone(change.getStatus());
         status.message = null;
         status.nextActor = null;
         status.conditions = null;
         status.timings = null;
-        return Optional.of(change.getMetadata().getGeneration()
+        return change.getMetadata().getGeneration()
                 + json.asJson(status)
-                + new PullRequestText(change).comment("", Optional.empty(), "", "", COMMENT_LIMIT));
+                + new PullRequestText(change).comment("", Optional.empty(), "", "", COMMENT_LIMIT);
     }
 }

@@ -7,17 +7,24 @@ import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Skips the periodic reconcile of a pull request while neither it nor its change has been updated. This spares the forge's rate limit. */
 public final class SkipUnchanged implements Role {
     private final Role role;
     private final ForgePoller poller;
 
-    /** By UID, the resource version for which the last reconcile had nothing left to do. */
+    private final Function<InfrastructureChange, String> versions;
+
+    /** By UID, the version for which the last reconcile had nothing left to do. */
     private final BoundedCache<String> done = new BoundedCache<>();
 
-    /** @param role calls {@link ForgePoller#watch} before it reads a pull request */
-    public SkipUnchanged(Role role, ForgePoller poller) {
+    /**
+     * @param role calls {@link ForgePoller#watch} before it reads a pull request
+     * @param versions gives another text whenever the pull request may need an update
+     */
+    public SkipUnchanged(Role role, ForgePoller poller, Function<InfrastructureChange, String> versions) {
+        this.versions = versions;
         this.role = role;
         this.poller = poller;
     }
@@ -30,7 +37,7 @@ public final class SkipUnchanged implements Role {
     @Override
     public Duration reconcile(InfrastructureChange change) {
         String uid = change.getMetadata().getUid();
-        String version = change.getMetadata().getResourceVersion();
+        String version = versions.apply(change);
         if (done.get(uid).equals(Optional.of(version)) && poller.isQuiet(change)) {
             return RequeueIntervals.IDLE;
         }

@@ -213,7 +213,7 @@ class ForgePollerTest {
     void a_reconcile_is_skipped_only_after_a_complete_one_with_no_update_since() {
         settle();
         Reader reader = new Reader();
-        Role role = new SkipUnchanged(reader, poller);
+        Role role = new SkipUnchanged(reader, poller, it -> it.getMetadata().getResourceVersion());
         Supplier<Integer> ofTwo = () -> {
             reader.reconciles = 0;
             role.reconcile(first);
