@@ -62,8 +62,9 @@ final class GiteaApplyTest extends OnForge {
 
         assertThat(shop.page().state()).isEqualTo(PullRequestState.Merged);
         // The merge's second parent is the pull request's head: the plan commit on top of the change's.
-assertThat(shop.world.git.atServer("rev-parse", "main^2^")).isEqualTo(shop.status().branch.changeCommit);
-assertThat(shop.world.git.atServer("diff", "--name-only", "main^", "main")).isEmpty();
+        assertThat(shop.world.git.atServer("rev-parse", "main^2^")).isEqualTo(shop.status().branch.changeCommit);
+        assertThat(shop.world.git.atServer("diff", "--name-only", "main^", "main"))
+                .isEmpty();
     }
 
     private static ApplyProgress progress(State state, boolean ended) {

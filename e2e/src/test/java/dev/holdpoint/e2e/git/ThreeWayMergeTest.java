@@ -111,6 +111,22 @@ class ThreeWayMergeTest {
         assertThat(fetched().pending(side).orElseThrow()).containsExactlyInAnyOrder(FILE, name);
     }
 
+    /** Git would pick the first copy, and another tool the one with the closest path. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void an_edit_of_a_file_with_two_successors_conflicts(int first) {
+        longer();
+        scene.git("rm", "-q", FILE);
+        edit(first, 1, "prod.tf");
+        edit(first, 1, "sizes-eu.tf");
+        on("side");
+        String side = edit(1, 2, FILE);
+        assertThat(ThreeWayMerge.of(repository, fetched().base(), side)
+                        .orElseThrow()
+                        .conflicts())
+                .containsExactly(FILE);
+    }
+
     @Test
     void an_edit_of_a_deleted_file_conflicts_although_another_file_is_new() {
         scene.git("rm", "-q", FILE);

@@ -110,7 +110,8 @@ public interface Repository {
      */
     Optional<byte[]> mergeText(byte[] ancestor, byte[] ours, byte[] theirs);
 
-    /** The new path of each file that was renamed between two commits, by its old path. Empty if over 400 files differ. */
+    /** The new path of each file that was renamed between two commits, by its old path. A file with several possible successors is
+     * left out. Empty if over 400 files differ. */
     Map<String, String> renames(String from, String to);
 
     /** The hunks of a {@link #file}'s unified diff. A file that cannot be read counts as empty. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,14 +70,18 @@ final class UnappliedChanges {
 
     /** Their UIDs. */
     Set<String> of(List<InfrastructureStack> stacks) {
-        Set<String> uids = new HashSet<>();
+        Set<String> merges = new HashSet<>();
         for (InfrastructureStack stack : stacks) {
             AppliedCommit last = applied.get(stack.getMetadata().getName());
             if (last != null) {
-                unapplied(stack.getSpec(), last).forEach(edit -> uids.add(edit.uid()));
+                unapplied(stack.getSpec(), last).forEach(edit -> merges.add(edit.merged()));
             }
         }
-        return uids;
+        // A squash is attributed to its changes only if they explain all of its files, so a group is kept whole.
+        return edits.stream()
+                .filter(edit -> merges.contains(edit.merged()))
+                .map(Edit::uid)
+                .collect(Collectors.toSet());
     }
 
     private Stream<Edit> unapplied(StackSpec stack, AppliedCommit last) {

@@ -137,7 +137,10 @@ public final class ForgePoller implements Runnable {
             Optional<Set<Long>> numbers = feed.settled
                     .find(change.getMetadata().getUid(), state)
                     .filter(any -> feed.isFollowed(clock.instant()));
-            numbers.ifPresent(it -> register(change, forge, it));
+            // Nothing is read here, so a change that is watched already keeps its place among the rereads.
+            if (numbers.isPresent() && !isQuiet(change)) {
+                register(change, forge, numbers.get());
+            }
             return numbers.isPresent();
         }
     }
