@@ -130,12 +130,12 @@ public final class CheckpointWriter {
         }
         Repository git = ports.repositories().apply(repository);
         Refs refs = git.fetch();
-        FinishedChanges finished = new FinishedChanges(history);
+        ReferencedChanges finished = new ReferencedChanges(history);
         Set<String> needed = new HashSet<>(finished.ofPullRequests(openNames, horizon));
         needed.addAll(finished.inStaging(stacks, horizon));
         refs.at("refs/heads/" + repository.getSpec().baseBranch).ifPresent(base -> {
             needed.addAll(finished.onBranches(git, refs, base));
-            needed.addAll(new UnappliedChanges(history, git, refs, base).of(stacks));
+            needed.addAll(new UnappliedInputChanges(history, git, refs, base).of(stacks));
         });
         return new CheckpointNeeds(horizon, open, needed, plans, heads);
     }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Finds the finished changes that edited the inputs of a stack which has not applied those edits, such as a shared module. Their
  * authors cannot approve that stack's next plan, and only the ledger names them all.
  */
-final class UnappliedChanges {
+final class UnappliedInputChanges {
 
     /** {@link InputHistory} lists no more commits for one stack. */
     private static final int MAX_PER_STACK = 200;
@@ -46,7 +46,7 @@ final class UnappliedChanges {
     /** @param merged the commit that brought the edits to the base branch, if the ledger has it; else the change commit */
     private record Edit(String uid, String commit, String merged) {}
 
-    UnappliedChanges(History history, Repository git, Refs refs, String base) {
+    UnappliedInputChanges(History history, Repository git, Refs refs, String base) {
         this.git = git;
         this.base = base;
         this.applied = AppliedCommit.byStack(history, history.proven(), refs);

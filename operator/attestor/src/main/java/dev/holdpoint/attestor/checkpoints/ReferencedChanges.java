@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the UIDs of finished changes whose entries a decision about another change may still read. */
-record FinishedChanges(History history) {
+record ReferencedChanges(History history) {
 
     private static final Pattern PULL_REQUEST = Pattern.compile("[^/]+/pr-[0-9]+-");
 
