@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.ports.Telemetry;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;

@@ -7,7 +7,7 @@ import dev.holdpoint.api.FeedbackStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeState;
-import dev.holdpoint.reconcile.ChangeStep;
+import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;

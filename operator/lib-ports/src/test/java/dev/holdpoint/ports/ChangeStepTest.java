@@ -1,4 +1,4 @@
-package dev.holdpoint.reconcile;
+package dev.holdpoint.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;

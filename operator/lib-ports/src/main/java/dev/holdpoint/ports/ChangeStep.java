@@ -1,4 +1,4 @@
-package dev.holdpoint.reconcile;
+package dev.holdpoint.ports;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.StepTiming;
@@ -57,7 +57,7 @@ public enum ChangeStep {
     }
 
     /** Records the step that a new phase or round ends. */
-    static void afterTransition(ChangeStatus before, ChangeStatus after, Instant now) {
+    public static void afterTransition(ChangeStatus before, ChangeStatus after, Instant now) {
         if (!Objects.equals(before.round, after.round)) {
             BEGIN.ended(after, now);
         } else if (after.phase != null && after.phase != before.phase) {
