@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.jgit.internal.storage.file.FileRepository;
 import org.eclipse.jgit.lib.ObjectId;
@@ -38,6 +39,7 @@ final class BoundedRepository extends FileRepository {
 
     private final long largest;
     private final Optional<BoundedRepository> below;
+    private volatile Thread negotiating;
 
     private BoundedRepository(FileRepositoryBuilder where, long largest, Optional<BoundedRepository> below)
             throws IOException {
@@ -142,6 +144,9 @@ final class BoundedRepository extends FileRepository {
     @Override
     public ObjectReader newObjectReader() {
         try {
+            if (Thread.currentThread().equals(negotiating)) {
+                return withShallow(kept().stream().map(ObjectId::fromString).collect(Collectors.toSet()));
+            }
             return below.isEmpty()
                             || below.get()
                                     .getObjectDatabase()
@@ -151,6 +156,19 @@ final class BoundedRepository extends FileRepository {
                     : withShallow(withMissingParents(Set.of()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the local Git objects", e);
+        }
+    }
+
+    /**
+     * Runs a fetch with a depth, in which only the refs' own commits are offered to the remote. With protocol 0, as over SSH, JGit
+     * fails such a fetch once it has offered 64 commits. One fetch runs at a time.
+     */
+    <T> T offeringOnlyTips(FetchDepth.Attempt<T> fetch) throws IOException {
+        negotiating = Thread.currentThread();
+        try {
+            return fetch.run();
+        } finally {
+            negotiating = null;
         }
     }
 

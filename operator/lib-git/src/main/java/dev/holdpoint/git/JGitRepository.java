@@ -3,6 +3,7 @@ package dev.holdpoint.git;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.PushResult;
@@ -50,6 +51,11 @@ public final class JGitRepository implements Repository, AutoCloseable {
     private final UntrustedRefs untrustedRefs;
 
     private final FetchDepth depth;
+    private final Optional<JGitRepository> ledger;
+
+    /** The commit that the ledger's copy fetched last. */
+    private volatile Optional<String> ledgerAt = Optional.empty();
+
     private final LocalReading reading;
     private final Repacker repacker;
     private final SingleFlight<Refs> fetches = new SingleFlight<>();
@@ -113,11 +119,21 @@ public final class JGitRepository implements Repository, AutoCloseable {
         this.trustedRefs = new TrustedRefs(remote, own, scope, this::fetchTrusted, search);
         this.untrustedRefs = new UntrustedRefs(remote, local, this::ask, scope, search);
         this.depth = scope.shallow() ? new FetchDepth.Shallow(own, this::fetch) : FetchDepth.FULL;
+        this.ledger = scope.hasLedgerApart()
+                ? Optional.of(new JGitRepository(
+                        folder.resolve("ledger"),
+                        remote,
+                        new RefScope(List.of(LedgerFolder.BRANCH), List.of(), true),
+                        style,
+                        credentials,
+                        clock))
+                : Optional.empty();
         this.reading = new LocalReading(local::current, remote, depth, trustedRefs::whyMissing);
     }
 
     @Override
     public void close() {
+        ledger.ifPresent(JGitRepository::close);
         gitTransport.close();
         repacker.close();
         local.close();
@@ -147,8 +163,26 @@ public final class JGitRepository implements Repository, AutoCloseable {
         return locally(() -> {
             Refs listed = trustedRefs.fetch();
             repacker.whenDue();
-            return untrustedRefs.refs(listed);
+            return untrustedRefs.refs(ledger.isPresent() ? withLedger(listed, ledger.get()) : listed);
         });
+    }
+
+    /** Fetches the ledger if it has moved. It may have moved again since it was listed. */
+    private Refs withLedger(Refs listed, JGitRepository copy) throws IOException {
+        Optional<String> tip = listed.at(LedgerFolder.BRANCH);
+        if (tip.isEmpty()
+                || (tip.equals(ledgerAt) && copy.own.getObjectDatabase().has(ObjectId.fromString(tip.get())))) {
+            return listed;
+        }
+        ledgerAt = copy.fetch().at(LedgerFolder.BRANCH);
+        // No untrusted ref is fetched there, so nothing else removes the objects that appends have written.
+        copy.local.allowance();
+        return listed.after(List.of(new RefMove(LedgerFolder.BRANCH, tip, ledgerAt)));
+    }
+
+    @Override
+    public Repository ledger() {
+        return ledger.orElse(this);
     }
 
     @Override
@@ -183,9 +217,12 @@ public final class JGitRepository implements Repository, AutoCloseable {
             BoundedRepository into, RefScope about, BiPredicate<String, String> wanted, boolean keepOthers, long most) {
         return locally(() -> gitTransport.talk(into, most, (transport, session) -> {
             try {
+                boolean shallow = into.equals(own) && scope.shallow();
+                Fetching fetching = new Fetching(transport, into, remote, shallow ? depth : FetchDepth.FULL);
                 return new UntrustedRefs.Came.All(
-                        new Fetching(transport, into, remote, into.equals(own) ? depth : FetchDepth.FULL)
-                                .fetch(about, wanted, keepOthers));
+                        shallow
+                                ? own.offeringOnlyTips(() -> fetching.fetch(about, wanted, keepOthers))
+                                : fetching.fetch(about, wanted, keepOthers));
             } catch (TransportException e) {
                 if (TransportFailures.isTooLarge(e)) {
                     return new UntrustedRefs.Came.TooLarge();

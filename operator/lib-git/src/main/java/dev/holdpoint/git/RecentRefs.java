@@ -78,6 +78,11 @@ public final class RecentRefs implements Repository {
     }
 
     @Override
+    public Repository ledger() {
+        return source.ledger();
+    }
+
+    @Override
     public boolean lists(String ref) {
         return source.lists(ref);
     }

@@ -11,7 +11,7 @@ import org.eclipse.jgit.transport.RefSpec;
  *
  * @param names full names
  * @param prefixes of full names, each with its last slash
- * @param shallow whether older commits are fetched only when a read needs them; for a short-lived process that pushes nothing
+ * @param shallow whether older commits are fetched only when a read needs them
  */
 public record RefScope(List<String> names, List<String> prefixes, boolean shallow) {
     static final String HEADS = "refs/heads/";
@@ -53,6 +53,16 @@ public record RefScope(List<String> names, List<String> prefixes, boolean shallo
                 List.of(HEADS + baseBranch, LedgerFolder.BRANCH, HEADS + own, Repository.APPLIED),
                 List.of(Repository.MODULES, TAGS + own + "/"),
                 true);
+    }
+
+    /** Whether the ledger gets a copy of its own, so that fetching another branch's history never fetches the ledger's. */
+    boolean hasLedgerApart() {
+        return names.size() > 1 && names.contains(LedgerFolder.BRANCH);
+    }
+
+    /** Whether the objects of a ref are in {@link Repository#ledger}. */
+    boolean isApart(String ref) {
+        return hasLedgerApart() && ref.equals(LedgerFolder.BRANCH);
     }
 
     static RefScope only(String ref) {

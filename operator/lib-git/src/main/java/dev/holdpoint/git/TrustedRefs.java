@@ -74,7 +74,7 @@ final class TrustedRefs {
     }
 
     private boolean isWanted(String name, String id) {
-        return !RefScope.isGuest(name) && !tooLarge.containsKey(id);
+        return !RefScope.isGuest(name) && !scope.isApart(name) && !tooLarge.containsKey(id);
     }
 
     /** The required refs come first: the others are built on them, and would each be too large with them. */

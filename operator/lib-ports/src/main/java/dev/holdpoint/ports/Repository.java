@@ -38,6 +38,14 @@ public interface Repository {
      */
     Refs fetch();
 
+    /**
+     * The copy that has the objects of the ledger's branch, to read and push its commits. {@link #fetch} brings it up to date too. A
+     * copy of its own has only the newest commits, and fetches older ones when they are read.
+     */
+    default Repository ledger() {
+        return this;
+    }
+
     /** Whether {@link #fetch} reports a ref of this full name. People's branches and pull requests are not listed. */
     default boolean lists(String ref) {
         return true;

@@ -91,11 +91,15 @@ class LedgerGrowthTest {
                 return new Cost(
                         ledger.read(Optional.empty()).number(),
                         signatures.get(),
-                        Processes.must(objects, "git", "cat-file", "--batch-all-objects", "--batch-check")
-                                .lines()
-                                .count());
+                        count(objects) + count(objects.resolve("ledger")));
             }
         }
+    }
+
+    private static long count(Path copy) {
+        return Processes.must(copy, "git", "cat-file", "--batch-all-objects", "--batch-check")
+                .lines()
+                .count();
     }
 
     private static Repository counting(Repository source, AtomicInteger signatures) {
@@ -106,7 +110,9 @@ class LedgerGrowthTest {
                                 .filter(path -> path.toString().endsWith(".sig"))
                                 .count());
                     }
-                    return method.invoke(source, arguments);
+                    return method.getName().equals("ledger")
+                            ? counting(source.ledger(), signatures)
+                            : method.invoke(source, arguments);
                 });
     }
 }

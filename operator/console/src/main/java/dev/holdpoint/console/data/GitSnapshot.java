@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One repository as the console last fetched it.
@@ -35,7 +36,11 @@ public record GitSnapshot(Optional<Fetched> fetched, Optional<String> problem) {
 
     /** The review on a change's branch, if it has the digest that the change's status names. */
     public Optional<String> reviewOnBranch(String change, String digest) {
-        return file(head("refs/heads/holdpoint/" + change), ".holdpoint/changes/" + change + "/REVIEW.md", digest);
+        return file(
+                copy -> copy,
+                head("refs/heads/holdpoint/" + change),
+                ".holdpoint/changes/" + change + "/REVIEW.md",
+                digest);
     }
 
     /** The review that an approval or a refusal has as its attachment. */
@@ -43,6 +48,7 @@ public record GitSnapshot(Optional<Fetched> fetched, Optional<String> problem) {
         String folder = LedgerFolder.fileOf(entry).replaceFirst("[.]txt$", "/");
         return Optional.ofNullable(entry.attachments().get(PlanApproved.REVIEW))
                 .flatMap(digest -> file(
+                        Repository::ledger,
                         archiveOf(entry).or(() -> head(LedgerFolder.BRANCH)),
                         folder + PlanApproved.REVIEW,
                         digest.hex()));
@@ -62,8 +68,9 @@ public record GitSnapshot(Optional<Fetched> fetched, Optional<String> problem) {
                 .flatMap(refs -> refs.at(ref));
     }
 
-    private Optional<String> file(Optional<String> commit, String path, String digest) {
-        return fetched.flatMap(it -> commit.flatMap(id -> it.repository().file(id, path)))
+    private Optional<String> file(UnaryOperator<Repository> copy, Optional<String> commit, String path, String digest) {
+        return fetched.flatMap(
+                        it -> commit.flatMap(id -> copy.apply(it.repository()).file(id, path)))
                 .filter(bytes -> Sha256.of(bytes).hex().equals(digest))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * files stay in Git. Thread-safe.
  */
 final class LedgerBranch {
+    private final Repository remote;
     private final Repository repository;
     private final LedgerPages pages;
     private final LedgerProof proof;
@@ -38,13 +39,14 @@ final class LedgerBranch {
      * @param attestor the key under which the first read may start at a checkpoint
      */
     LedgerBranch(
-            Repository repository,
+            Repository remote,
             Sha256 root,
             Supplier<LedgerProof.Result.Sound> nothing,
             Optional<SshPublicKey> attestor) {
         this.nothing = nothing;
         this.attestor = attestor;
-        this.repository = repository;
+        this.remote = remote;
+        this.repository = remote.ledger();
         this.pages = new LedgerPages(repository);
         this.archive = new LedgerArchive(repository, pages);
         this.proof = new LedgerProof(Optional.of(root));
@@ -64,7 +66,7 @@ final class LedgerBranch {
     /** Asks the remote before it takes the lock, so that many who read wait for one answer and not for each other's. */
     State read(Optional<Sha256> known) {
         Optional<State> before = proven();
-        Optional<String> commit = repository.fetch().at(LedgerFolder.BRANCH);
+        Optional<String> commit = remote.fetch().at(LedgerFolder.BRANCH);
         return read(known, before, commit);
     }
 

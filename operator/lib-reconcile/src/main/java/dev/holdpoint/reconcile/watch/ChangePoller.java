@@ -263,7 +263,9 @@ public final class ChangePoller implements Runnable {
     private static Optional<Set<String>> ledger(Repository git, Refs before, Refs fresh) {
         Optional<String> old = before.at(LedgerFolder.BRANCH);
         Optional<String> now = fresh.at(LedgerFolder.BRANCH);
-        return old.isEmpty() || now.isEmpty() ? Optional.empty() : LedgerMoves.concerned(git, old.get(), now.get());
+        return old.isEmpty() || now.isEmpty()
+                ? Optional.empty()
+                : LedgerMoves.concerned(git.ledger(), old.get(), now.get());
     }
 
     /** The change whose branch or tag this is. */

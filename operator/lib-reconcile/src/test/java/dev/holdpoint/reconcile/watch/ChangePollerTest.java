@@ -97,6 +97,7 @@ class ChangePollerTest {
                     case "fetch" ->
                         remotes.getOrDefault(url, () -> refs(Map.of())).get();
                     case "contains" -> !arguments[0].equals("rewritten");
+                    case "ledger" -> proxy;
                     case "touched" -> {
                         if (arguments[1].equals("merged")) {
                             yield new TreeMap<>(Map.of("two/main.tf", TreeEntry.REGULAR));
