@@ -18,6 +18,7 @@ import java.util.Map;
 final class WarmPoolRefill {
     private static final Duration SOON = Duration.ofSeconds(3);
 
+    private static final Duration AFTER_RENDER = Duration.ofSeconds(8);
     private static final Duration LATER = Duration.ofSeconds(20);
 
     /** Nobody waits for an end. */
@@ -43,7 +44,7 @@ final class WarmPoolRefill {
      * @param refused whether the agent is the one who goes on
      */
     synchronized void like(List<RunRequest> orders, boolean refused) {
-        wishes.put(orders.getFirst().stack(), new Wish(orders, clock.instant().plus(refused ? SOON : LATER)));
+        wishes.put(orders.getFirst().stack(), new Wish(orders, clock.instant().plus(refused ? SOON : AFTER_RENDER)));
     }
 
     /** An apply of this stack starts: nobody else's pods do beside it. */

@@ -51,7 +51,7 @@ class WarmPoolRefillTest {
     void they_give_way_to_what_people_wait_for() {
         next.like(List.of(order(RunKind.PLAN, "shop")), false);
         next.like(List.of(order(RunKind.PLAN, "warehouse")), false);
-        clock.pass(Duration.ofSeconds(19));
+        clock.pass(Duration.ofSeconds(7));
         next.giveWay("shop");
         next.giveWay("mall");
         next.tend();

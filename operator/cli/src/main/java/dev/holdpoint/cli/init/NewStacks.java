@@ -163,7 +163,8 @@ record NewStacks(
                 .toList();
         Catalog catalog = CatalogFiles.load();
         Map<String, GuardSpec> guards = new LinkedHashMap<>();
-        supported.forEach(draft -> guard(draft, catalog)
+        supported.forEach(draft -> draft.guard()
+                .or(() -> guard(draft, catalog))
                 .ifPresent(guard -> guards.put(draft.stack().name(), guard)));
         AdoptReport all = preview.report();
         return new NewStacks(
