@@ -10,9 +10,9 @@ cache="${HOLDPOINT_CACHE:-$HOME/.cache/holdpoint}"
 rounds="${1:-5}"
 shift || true
 if [ "${1:-}" = aws ]; then
-  estate=webapp counts=(1) pools=(2) settle=30
+  estate=webapp counts=(1) pools=(2) settle=30 warmups=2
 else
-  estate=shop counts=("${@:-1000}") pools=(0 2) settle=6
+  estate=shop counts=("${@:-1000}") pools=(0 2) settle=5 warmups=3
 fi
 
 need() { echo "$1" >&2; exit 2; }
@@ -101,9 +101,11 @@ echo "|---|---|---|---|---|---|---|---|"
 for stacks in "${pools[@]}"; do
   restart "$stacks"
   for count in "${counts[@]}"; do
-    name="first$(now)"
-    holdpoint_plan "$name" "$count" >/dev/null
-    withdraw "$name"
+    for ((i = 1; i <= warmups; i++)); do # The restarted JVMs compile their code.
+      name="first$(now)"
+      holdpoint_plan "$name" "$count" >/dev/null
+      withdraw "$name"
+    done
     begin_rounds
     for ((i = 1; i <= rounds; i++)); do
       name="bench$(now)"
@@ -130,7 +132,7 @@ if [ "$estate" = shop ]; then
     bare_plan "$name" 1 >/dev/null
     atlantis_plan "$name" 1 >/dev/null
     holdpoint_plan "$name" 1 >/dev/null
-    sleep 30 # A person reads the review. Meanwhile the attestor renders the plan and the warm pool refills.
+    sleep 20 # A person reads the review. Meanwhile the attestor renders the plan and the warm pool refills.
     bare_apply >>"$work/engine"
     atlantis_apply >>"$work/atlantis"
     sleep 2

@@ -1,7 +1,7 @@
 # Sourced by path.sh: opens, approves and times Holdpoint's changes.
 agents=holdpoint-agents
-gitea_url="$(sed -n 's|^ROOT_URL = \(.*\)/$|\1|p' "$(find "$cluster/guests" -maxdepth 2 -name app.ini)")"
-tokens="$(dirname "$(find "$cluster/guests" -maxdepth 3 -name site-admin -path '*/tokens/*')")"
+gitea_url="$(sed -n 's|^ROOT_URL = \(.*\)/$|\1|p' "$cluster/gitea/app.ini")"
+tokens="$cluster/gitea/tokens"
 
 # The agent's own token, which only the installer may hand out, and nothing of the administrator's.
 export KUBECONFIG="$work/agent"
@@ -36,13 +36,13 @@ restart() { # STACKS
   name="$("$kubectl" --kubeconfig "$admin" get changerepositories -o 'jsonpath={.items[0].metadata.name}')"
   remove_webhooks
   for role in operator attestor; do
-    system patch secret "$role-git" -p "{\"stringData\": {\"webhook-secret\": \"$secret\"}}" >/dev/null
+    "$kubectl" --kubeconfig "$admin" -n holdpoint-system patch secret "$role-git" -p "{\"stringData\": {\"webhook-secret\": \"$secret\"}}" >/dev/null
   done
   system set env deployment/operator "HOLDPOINT_STANDBY_STACKS=$1" >/dev/null
   system rollout restart deployment/operator deployment/attestor >/dev/null
   for role in operator attestor; do
     system rollout status "deployment/$role" --timeout=180s >/dev/null
-    for address in $(system get pods -l "app.kubernetes.io/name=$role" \
+    for address in $("$kubectl" --kubeconfig "$admin" -n holdpoint-system get pods -l "app.kubernetes.io/name=$role" \
       -o 'go-template={{range .items}}{{if not .metadata.deletionTimestamp}}{{.status.podIP}} {{end}}{{end}}'); do
       api site-admin POST hooks "{\"type\": \"gitea\", \"active\": true, \"events\": [\"push\", \"pull_request\", \"pull_request_review\"],
         \"config\": {\"url\": \"http://$address:8090/webhooks/$role/$name\", \"content_type\": \"json\", \"secret\": \"$secret\"}}" >/dev/null

@@ -207,9 +207,7 @@ final class SeveralStacks {
     }
 
     private static void reconcile(ChangeReconciler role, InfrastructureChange change) {
-        for (int reconciles = 0;
-                role.reconcile(change, null).getScheduleDelay().orElseThrow() == RequeueIntervals.AT_ONCE.toMillis();
-                reconciles++) {
+        for (int reconciles = 0; role.step(change).equals(RequeueIntervals.AT_ONCE); reconciles++) {
             assertThat(reconciles).as("reconciles in a row").isLessThan(200);
         }
     }

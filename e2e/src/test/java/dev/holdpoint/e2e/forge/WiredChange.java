@@ -122,8 +122,7 @@ final class WiredChange {
 
     private void reconcile(ChangeReconciler role) {
         for (int pass = 0; pass < 50; pass++) {
-            if (role.reconcile(change(), null).getScheduleDelay().orElseThrow()
-                    != RequeueIntervals.AT_ONCE.toMillis()) {
+            if (!role.step(change()).equals(RequeueIntervals.AT_ONCE)) {
                 return;
             }
         }

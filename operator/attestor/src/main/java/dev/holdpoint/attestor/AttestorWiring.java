@@ -23,6 +23,7 @@ import dev.holdpoint.reconcile.EventRecorder;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.SeenVersions;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
@@ -83,7 +84,8 @@ public final class AttestorWiring {
                 reviews,
                 changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
-        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
+        SeenVersions versions = new SeenVersions(System::nanoTime);
+        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, versions);
         LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
         List<ApplyHold> holds = new ArrayList<>();
         holds.add(new ProviderHold(parts.forges(), ports.clock()));
@@ -102,7 +104,7 @@ public final class AttestorWiring {
                 ports.clock());
 
         this.reconciler = new ChangeReconciler(
-                new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes);
+                new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes, versions);
         this.desk = new AttestorRunApi(
                 ports.plans(),
                 new ChangeContextLoader(ports),

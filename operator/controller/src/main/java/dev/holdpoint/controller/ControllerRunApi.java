@@ -90,7 +90,7 @@ final class ControllerRunApi implements RunApi {
         }
         Optional<InfrastructureChange> change = wanted(pod);
         if (change.isEmpty()
-                || !(contextLoader.of(change.get()) instanceof ChangeContextLoader.Found.Set(var context))) {
+                || !(contextLoader.forRun(change.get()) instanceof ChangeContextLoader.Found.Set(var context))) {
             return Optional.empty();
         }
         if (pod.kind() != RunKind.APPLY && isOfOtherSettings(pod, context)) {

@@ -22,6 +22,7 @@ import dev.holdpoint.reconcile.EventRecorder;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.SeenVersions;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
@@ -48,6 +49,7 @@ public final class ControllerWiring {
     private final ChangeReconciler reconciler;
     private final ChangeReconciler pullRequests;
     private final Consumer<Executor> intake;
+    private final Ports ports;
     private final RunApi desk;
     private final BaseBranchWatcher baseBranches;
     private final DriftDetector drift;
@@ -62,7 +64,7 @@ public final class ControllerWiring {
 
     public ControllerWiring(RoleDependencies parts, SshSigner operator, int concurrentPlans) {
         RecentSettings recent = new RecentSettings(parts.ports().settings(), System::nanoTime);
-        Ports ports = parts.ports().with(recent);
+        this.ports = parts.ports().with(recent);
         Changes changes = new Changes(parts.client());
         ChangeBranch branches =
                 new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.settings(), ports.rounds());
@@ -83,7 +85,8 @@ public final class ControllerWiring {
         WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady());
         GroupMerges merges = new GroupMerges(new IntakeMerges(new IntakeEdits(), operator, ports.clock()), changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
-        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce);
+        SeenVersions versions = new SeenVersions(System::nanoTime);
+        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, versions);
         UnappliedChanges unapplied = new UnappliedChanges(parts.client(), new ChangeContextLoader(parts.ports()));
         this.poller = new ForgePoller(
                 this::wakePullRequest,
@@ -114,7 +117,7 @@ public final class ControllerWiring {
                 turns,
                 ports.clock());
         this.reconciler = new ChangeReconciler(
-                new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes);
+                new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes, versions);
         this.drift = new DriftDetector(parts, changes, rounds.memoryBudget());
         this.desk = drift.before(new ControllerRunApi(
                 ports, changes, branches, operator, new RunApiDependencies(renders, reports, this::wake)));
@@ -207,6 +210,11 @@ public final class ControllerWiring {
     /** Checks stacks for drift. {@link #watch} runs it after each poll. */
     public DriftDetector drift() {
         return drift;
+    }
+
+    /** With the settings as the controller caches them. */
+    public Ports ports() {
+        return ports;
     }
 
     /** What this role's run pods talk to. */

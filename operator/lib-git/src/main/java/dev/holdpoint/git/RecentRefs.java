@@ -22,11 +22,14 @@ import java.util.function.Predicate;
 
 /**
  * A {@link Repository} that caches the remote's refs briefly, for the controller, which decides nothing that an apply
- * depends on. A change is reconciled five times before its plan starts, and each reconcile reads the refs twice. This
+ * depends on. Every step of a change reads the refs. This
  * process's own pushes are visible at once; others' are visible a moment later, to the poller and to reconciles alike.
  * The attestor and the apply pod never use it; they read from the source.
  */
 public final class RecentRefs implements Repository {
+    /** Longer than the usual pause between two polls. */
+    private static final Duration LAST_POLL = Duration.ofSeconds(5);
+
     private final Repository source;
     private final long nanos;
     private final LongSupplier clock;
@@ -39,8 +42,8 @@ public final class RecentRefs implements Repository {
     /** The last failure of the remote. Callers that waited for that attempt share it. */
     private volatile Unavailable failure;
 
-    private Refs refs;
-    private long readAt;
+    private volatile Refs refs;
+    private volatile long readAt;
 
     /** @param clock as {@link System#nanoTime} */
     public RecentRefs(Repository source, Duration atMost, LongSupplier clock) {
@@ -55,6 +58,13 @@ public final class RecentRefs implements Repository {
         return breaker.call(this::recent);
     }
 
+    /** Takes no lock, so it waits neither for a fetch nor for a push. */
+    @Override
+    public Refs lastFetched() {
+        Refs last = refs;
+        return last != null && clock.getAsLong() - readAt < LAST_POLL.toNanos() ? last : fetch();
+    }
+
     private Refs recent() {
         Optional<Unavailable> before = Optional.ofNullable(failure);
         lock.lock();
@@ -63,14 +73,17 @@ public final class RecentRefs implements Repository {
                 throw failure;
             }
             if (refs == null || clock.getAsLong() - readAt >= nanos) {
-                refs = null;
                 long began = clock.getAsLong();
                 refs = source.fetch();
                 readAt = began;
             }
             return refs;
         } catch (Unavailable e) {
+            refs = null;
             failure = e;
+            throw e;
+        } catch (RuntimeException e) {
+            refs = null;
             throw e;
         } finally {
             lock.unlock();

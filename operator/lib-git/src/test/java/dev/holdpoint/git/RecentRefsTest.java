@@ -61,6 +61,23 @@ class RecentRefsTest {
     }
 
     @Test
+    void the_last_poll_is_enough_for_some_seconds_unless_the_remote_has_failed_since() {
+        recent.fetch();
+        now = Duration.ofSeconds(4).toNanos();
+        recent.lastFetched();
+        assertThat(fetches).isEqualTo(1);
+
+        now = Duration.ofSeconds(5).toNanos();
+        recent.lastFetched();
+        assertThat(fetches).isEqualTo(2);
+
+        now = Duration.ofSeconds(7).toNanos();
+        away = true;
+        assertThatThrownBy(recent::fetch).isInstanceOf(Unavailable.class);
+        assertThatThrownBy(recent::lastFetched).isInstanceOf(Unavailable.class);
+    }
+
+    @Test
     void a_moment_later_it_asks_again() {
         recent.fetch();
         now = Duration.ofSeconds(1).toNanos();

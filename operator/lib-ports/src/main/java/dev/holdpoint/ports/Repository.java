@@ -46,6 +46,11 @@ public interface Repository {
         return this;
     }
 
+    /** Like {@link #fetch}, but a process that polls may answer with the refs of its last poll, without waiting for the remote. */
+    default Refs lastFetched() {
+        return fetch();
+    }
+
     /** Whether {@link #fetch} reports a ref of this full name. People's branches and pull requests are not listed. */
     default boolean lists(String ref) {
         return true;

@@ -56,11 +56,18 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
     private final EndedChanges atRest = new EndedChanges(Clock.systemUTC());
     private final Set<ResourceID> woken = ConcurrentHashMap.newKeySet();
     private final RunningTasks running = new RunningTasks(System::nanoTime);
+    private final SeenVersions versions;
     private final Backoff patience = new Backoff();
     private volatile Supplier<Stream<InfrastructureChange>> known = Stream::empty;
     private volatile Predicate<ResourceID> cached = any -> true;
 
     public ChangeReconciler(Role role, Changes changes) {
+        this(role, changes, new SeenVersions(System::nanoTime));
+    }
+
+    /** @param versions shared with the role's {@link StatusWriter} */
+    public ChangeReconciler(Role role, Changes changes, SeenVersions versions) {
+        this.versions = versions;
         this.role = role;
         this.changes = changes;
     }
@@ -113,9 +120,14 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
     @Override
     public UpdateControl<InfrastructureChange> reconcile(
             InfrastructureChange cached, Context<InfrastructureChange> context) {
-        if (!woken.remove(ResourceID.fromResource(cached)) && atRest.isUnchanged(cached)) {
+        boolean wasWoken = woken.remove(ResourceID.fromResource(cached));
+        if (!wasWoken && atRest.isUnchanged(cached)) {
             atRest.saw(cached, RequeueIntervals.OVER);
             return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(RequeueIntervals.OVER);
+        }
+        Optional<Duration> waiting = versions.remainingWait(cached).filter(any -> !wasWoken);
+        if (waiting.isPresent()) {
+            return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(waiting.get());
         }
         String task = "the reconcile of " + nameOf(cached);
         running.begin(task);
@@ -125,6 +137,7 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
                 running.begin(task);
                 again = step(cached);
             }
+            versions.waits(cached, again);
             return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(again);
         } finally {
             running.end(task);
@@ -149,6 +162,7 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
             // The SDK drops the delay with the deleted change.
             return RequeueIntervals.IDLE;
         }
+        versions.saw(change.get());
         Duration again = reconcile(change.get());
         atRest.saw(change.get(), again);
         return again;

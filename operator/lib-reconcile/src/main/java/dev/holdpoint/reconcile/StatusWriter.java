@@ -30,9 +30,20 @@ public final class StatusWriter {
     private final Clock clock;
     private final BiConsumer<InfrastructureChange, ChangeStatus> announce;
     private final Alarms alarms;
+    private final SeenVersions versions;
 
     /** @param announce is told what was before and what was written */
     public StatusWriter(KubernetesClient client, Clock clock, BiConsumer<InfrastructureChange, ChangeStatus> announce) {
+        this(client, clock, announce, new SeenVersions(System::nanoTime));
+    }
+
+    /** @param versions is told each version that {@link #report} writes */
+    public StatusWriter(
+            KubernetesClient client,
+            Clock clock,
+            BiConsumer<InfrastructureChange, ChangeStatus> announce,
+            SeenVersions versions) {
+        this.versions = versions;
         this.client = client;
         this.json = client.getKubernetesSerialization();
         this.clock = clock;
@@ -94,7 +105,7 @@ public final class StatusWriter {
         if (json.asJson(copy.getStatus()).equals(json.asJson(seen.getStatus()))) {
             return false;
         }
-        client.resource(copy).updateStatus();
+        versions.saw(client.resource(copy).updateStatus());
         Telemetry.get().statusWritten(seen, status, clock.instant());
         announce.accept(seen, status);
         LOG.info(

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -202,7 +203,8 @@ class ChangeReconcilerTest {
                         told.add(why);
                     }
                 },
-                new Changes(kube.client()));
+                new Changes(kube.client()),
+                new SeenVersions(() -> 0));
     }
 
     @Test
@@ -213,6 +215,25 @@ class ChangeReconcilerTest {
         assertThat(scripted(steps::removeFirst).reconcile(change, null).getScheduleDelay())
                 .hasValue(RequeueIntervals.RUNNING.toMillis());
         assertThat(steps).containsExactly(RequeueIntervals.IDLE);
+    }
+
+    @Test
+    void the_event_of_a_version_that_was_seen_starts_no_step_but_a_wake_and_an_update_do() {
+        List<Duration> steps = new ArrayList<>(Collections.nCopies(3, RequeueIntervals.RUNNING));
+        ChangeReconciler reconciler = scripted(steps::removeFirst);
+        InfrastructureChange stored = kube.client().resource(change).get();
+
+        reconciler.reconcile(stored, null);
+        reconciler.reconcile(stored, null);
+        assertThat(steps).hasSize(2);
+
+        reconciler.wake("agents", "more-memory");
+        reconciler.reconcile(stored, null);
+        assertThat(steps).hasSize(1);
+
+        stored.getSpec().title = "Another";
+        reconciler.reconcile(kube.client().resource(stored).update(), null);
+        assertThat(steps).isEmpty();
     }
 
     @Test

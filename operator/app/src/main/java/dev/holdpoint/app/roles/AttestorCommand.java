@@ -47,6 +47,10 @@ public final class AttestorCommand extends RoleCommand {
                         parts.ports().steady()),
                 Optional.of(RoleCopyStores.dependencies(parts.client(), files, credentials, signer)));
         return new Working(
-                Map.of("changes", attestor.reconciler()), attestor.desk(), attestor.watch(), attestor::pollSoon);
+                Map.of("changes", attestor.reconciler()),
+                parts.ports(),
+                attestor.desk(),
+                attestor.watch(),
+                attestor::pollSoon);
     }
 }

@@ -41,6 +41,7 @@ public final class OperatorCommand extends RoleCommand {
         ReaderRunApi desk = ReaderRunApi.of(controller.desk(), parts, credentials);
         return new Working(
                 Map.of("changes", controller.reconciler(), "pull-requests", controller.pullRequests()),
+                controller.ports(),
                 desk,
                 controller.watch(),
                 controller::pollSoon);

@@ -27,6 +27,7 @@ import dev.holdpoint.providercache.CacheClient;
 import dev.holdpoint.providercache.CacheServer;
 import dev.holdpoint.reconcile.ChangeReconciler;
 import dev.holdpoint.reconcile.OutlineLists;
+import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.PrunedItemStore;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.RunningTasks;
@@ -71,7 +72,12 @@ public abstract class RoleCommand implements Callable<Integer> {
     }
 
     /** What a role puts to work; the reconcilers are keyed by name. */
-    record Working(Map<String, ChangeReconciler> reconcilers, RunApi desk, ChangePoller watch, Runnable pollSoon) {
+    record Working(
+            Map<String, ChangeReconciler> reconcilers,
+            Ports ports,
+            RunApi desk,
+            ChangePoller watch,
+            Runnable pollSoon) {
         ChangeReconciler changes() {
             return reconcilers.get("changes");
         }
@@ -151,7 +157,7 @@ public abstract class RoleCommand implements Callable<Integer> {
                     new ProviderRunApi(
                             working.desk(),
                             new CacheClient(CacheServer.PORT),
-                            parts.ports(),
+                            working.ports(),
                             working.changes().changes()));
             working.watch().follow(pace);
             Runnable delivered = () -> {

@@ -16,6 +16,8 @@ import java.util.Set;
 /** Describes all that a change's pull request depends on, so that an unchanged one need not be read again. */
 final class ShownState {
     private static final Set<Phase> AT_REST = EnumSet.of(Phase.AwaitingApproval, Phase.Refused, Phase.Rejected);
+    private static final Set<Phase> RUNNING =
+            EnumSet.of(Phase.Planning, Phase.AwaitingApproval, Phase.Approved, Phase.Applying);
     private static final int COMMENT_LIMIT = 65_536;
 
     private ShownState() {}
@@ -27,15 +29,15 @@ final class ShownState {
                 : Optional.empty();
     }
 
-    /** Differs whenever the pull request may need an update. The progress of a plan's runs is not shown, and so does not count. */
+    /** Differs whenever the pull request may need an update. Messages about passing steps are not shown, and so do not count. */
     static String version(InfrastructureChange change, KubernetesSerialization json) {
         ChangeStatus status = change.getStatus();
-        boolean planning = status != null
-                && status.phase == Phase.Planning
+        boolean running = status != null
+                && RUNNING.contains(status.phase)
                 && status.pullRequest != null
                 && !ParentChanges.isSplit(change)
                 && !ChangeGroup.isMember(change);
-        return planning
+        return running
                 ? Sha256.of(describe(change, json).getBytes(StandardCharsets.UTF_8))
                         .hex()
                 : change.getMetadata().getResourceVersion();

@@ -15,13 +15,13 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * A short-lived cache of the settings for the controller, which decides nothing that an apply depends on. A change is
- * reconciled five times before its plan starts, and each reconcile reads all settings. When the poller sees an edit,
+ * A short-lived cache of the settings for the controller, which decides nothing that an apply depends on. Every step of
+ * a change reads all settings. When the poller sees an edit,
  * the cache is cleared before any change is reconciled for it. The attestor and the apply pod never use it; they read
  * from the source.
  */
 public final class RecentSettings implements SettingsSource {
-    private static final Duration AT_MOST = Duration.ofSeconds(2);
+    private static final Duration AT_MOST = Duration.ofSeconds(10);
 
     private final LongSupplier clock;
     private final Recent<InfrastructureStack> stacks;

@@ -39,7 +39,7 @@ class RecentSettingsTest {
     @Test
     void the_passes_of_a_moment_read_each_once() {
         readAll();
-        now = Duration.ofMillis(1999).toNanos();
+        now = Duration.ofMillis(9999).toNanos();
         readAll();
         assertThat(reads).isEqualTo(5);
     }
@@ -54,7 +54,7 @@ class RecentSettingsTest {
     @Test
     void a_moment_later_they_are_read_again() {
         readAll();
-        now = Duration.ofSeconds(2).toNanos();
+        now = Duration.ofSeconds(10).toNanos();
         readAll();
         assertThat(reads).isEqualTo(10);
     }

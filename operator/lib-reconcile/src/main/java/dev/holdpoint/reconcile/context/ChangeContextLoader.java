@@ -3,6 +3,7 @@ package dev.holdpoint.reconcile.context;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.ledger.History;
@@ -12,6 +13,7 @@ import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.settings.SettingsVerifier;
+import java.util.EnumSet;
 import java.util.Optional;
 
 /**
@@ -45,6 +47,16 @@ public final class ChangeContextLoader {
 
     /** Reads all that a pass over this change needs, or says what keeps it from that. */
     public Found of(InfrastructureChange change) {
+        return load(change, EnumSet.of(Phase.Open, Phase.Planning));
+    }
+
+    /** The same for a run that asks for its inputs. The first plan run asks while the change's branch is being pushed. */
+    public Found forRun(InfrastructureChange change) {
+        return load(change, EnumSet.of(Phase.Pending, Phase.Open, Phase.Planning));
+    }
+
+    /** @param hurried the phases in which the last poll's refs are enough, because the next poll wakes the change if they have moved */
+    private Found load(InfrastructureChange change, EnumSet<Phase> hurried) {
         String name = change.getSpec().stacks.getFirst();
         Optional<InfrastructureStack> stack = ports.settings().stack(name);
         if (stack.isEmpty()) {
@@ -60,7 +72,9 @@ public final class ChangeContextLoader {
 
         Repository repository = ports.repositories().apply(spec.get());
         LedgerReader ledger = ports.ledgers().apply(spec.get());
-        Refs refs = repository.fetch();
+        Refs refs = change.getStatus() != null && hurried.contains(change.getStatus().phase)
+                ? repository.lastFetched()
+                : repository.fetch();
         History history = ledger.read(refs, state.flatMap(LedgerHeads::of));
         SettingsVerifier.Finding<SettingsInForce> finding =
                 ports.settingsVerifier().settings(name, history::settings);

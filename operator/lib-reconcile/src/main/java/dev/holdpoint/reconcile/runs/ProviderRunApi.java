@@ -70,7 +70,7 @@ public final class ProviderRunApi implements RunApi {
                 .isEmpty()) {
             return Optional.empty();
         }
-        return switch (new ChangeContextLoader(ports).of(change)) {
+        return switch (new ChangeContextLoader(ports).forRun(change)) {
             case ChangeContextLoader.Found.Set(var context) ->
                 Optional.of(new Stack(
                                 context.stack(),
