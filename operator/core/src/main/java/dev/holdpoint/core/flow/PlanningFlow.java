@@ -174,7 +174,7 @@ final class PlanningFlow {
             // Publishing puts the shared edits on a branch, and another stack may not be allowed to run them.
             List<String> unplanned = seen.unplannedMembers().get();
             // The comment of a group waits for all of its plans, so it gains nothing from an early report.
-            boolean early = seen.pullRequestOpen()
+            boolean early = (seen.pullRequestOpen() || seen.pullRequestUnread())
                     && !seen.reported()
                     && seen.group().get().members().isEmpty();
             return unplanned.isEmpty()

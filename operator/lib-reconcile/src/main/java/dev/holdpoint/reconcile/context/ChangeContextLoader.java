@@ -11,6 +11,7 @@ import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.settings.SettingsVerifier;
 import java.util.EnumSet;
@@ -72,9 +73,7 @@ public final class ChangeContextLoader {
 
         Repository repository = ports.repositories().apply(spec.get());
         LedgerReader ledger = ports.ledgers().apply(spec.get());
-        Refs refs = change.getStatus() != null && hurried.contains(change.getStatus().phase)
-                ? repository.lastFetched()
-                : repository.fetch();
+        Refs refs = refs(change, repository, hurried);
         History history = ledger.read(refs, state.flatMap(LedgerHeads::of));
         SettingsVerifier.Finding<SettingsInForce> finding =
                 ports.settingsVerifier().settings(name, history::settings);
@@ -97,6 +96,20 @@ public final class ChangeContextLoader {
                                 new ModuleAccess(ports.modules(), Optional.empty()))));
             }
         };
+    }
+
+    private static Refs refs(InfrastructureChange change, Repository repository, EnumSet<Phase> hurried) {
+        Phase phase = change.getStatus() == null ? null : change.getStatus().phase;
+        if (hurried.contains(phase)) {
+            return repository.lastFetched();
+        }
+        // A new change's source may have been pushed a moment ago. Once its own branch is there, that has been seen.
+        return Optional.of(repository)
+                .filter(any -> phase == Phase.Pending)
+                .map(Repository::lastFetched)
+                .filter(last ->
+                        last.at("refs/heads/" + RoundDerivation.branch(change)).isPresent())
+                .orElseGet(repository::fetch);
     }
 
     /** A change that was planned once named a stack that was there. */
