@@ -5,7 +5,6 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.approval.SshSigner;
-import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
@@ -18,7 +17,6 @@ import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
-import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.RunKind;
@@ -162,7 +160,8 @@ final class ControllerObserver {
         facts.unrecordedRefusal =
                 stage == FlowPhase.REFUSED && !context.history().refused(context.uid(), round);
         Optional<InfrastructurePlan> plan = ports.plans().find(context.uid(), round);
-        facts.basis = basis(context, stage, branch, plan, ports.clock().instant());
+        facts.basis = new RoundBasis(rounds)
+                .of(context, stage, branch, plan, ports.clock().instant());
         Optional<RoundSources> sources = Optional.empty();
         Optional<Preview> preview = Optional.empty();
         Optional<String> previewCommit = Optional.empty();
@@ -286,55 +285,6 @@ final class ControllerObserver {
     private ApplyRun apply(ChangeContext context, FlowPhase stage, int round) {
         boolean possible = stage == FlowPhase.APPROVED || stage == FlowPhase.APPLYING;
         return possible ? applies.of(context, stage, round) : new ApplyRun.NotStarted();
-    }
-
-    private Basis basis(
-            ChangeContext context,
-            FlowPhase stage,
-            ChangeBranch.Found branch,
-            Optional<InfrastructurePlan> plan,
-            Instant now) {
-        boolean planned =
-                stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.APPROVED || stage == FlowPhase.REJECTED;
-        if (plan.isEmpty()) {
-            return planned ? Basis.changed("the plan of this round is gone") : Basis.STANDS;
-        }
-        if (stage == FlowPhase.APPROVED && keptRoundHasExpired(context, now)) {
-            return Basis.changed("an approval that was kept from an earlier round has expired");
-        }
-        if (stage == FlowPhase.APPROVED && hasEnded(context, now)) {
-            return Basis.changed("the auto-approval rule that covered this plan has expired");
-        }
-        Basis basis = new StateView(context.state()).basis(plan.get(), context.settings());
-        if (basis.stale().isEmpty() && branch.standing().isPresent()) {
-            boolean same = RoundReader.inputs(context, branch.standing().get(), plan.get())
-                    .hex()
-                    .equals(plan.get().getSpec().inputs);
-            return same ? rounds.upstreams(context, plan.get()) : Basis.changed("the plan's inputs have changed");
-        }
-        return basis;
-    }
-
-    /** An order may wait in the queue until its auto-approval rule expires; the apply pod could then only refuse it. */
-    private static boolean hasEnded(ChangeContext context, Instant now) {
-        return order(context)
-                .flatMap(approved -> approved.ballot().cover())
-                .filter(cover -> !now.isBefore(cover.until()))
-                .isPresent();
-    }
-
-    private static boolean keptRoundHasExpired(ChangeContext context, Instant now) {
-        return order(context).stream()
-                .flatMap(approved -> approved.ballot().kept().stream())
-                .anyMatch(kept -> context.history().polls(context.uid()).stream()
-                        .map(VoteContext::template)
-                        .anyMatch(template -> template.round() == kept.round() && !now.isBefore(template.expires())));
-    }
-
-    private static Optional<PlanApproved> order(ChangeContext context) {
-        return Optional.ofNullable(context.change().getStatus().approval)
-                .map(approval -> approval.order)
-                .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order)));
     }
 
     private Judgement judgement(ChangeContext context, Preview preview) {

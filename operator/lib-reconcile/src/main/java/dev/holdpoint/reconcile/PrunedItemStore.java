@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  */
 public final class PrunedItemStore extends TransformingItemStore<InfrastructureChange> {
 
-    /** All that {@link #of} reads. {@link OutlineLists} drops the rest before it is parsed. */
-    static final List<String> FIELDS = List.of(
+    /** All that {@link #of} reads. An informer's list drops the rest before it is parsed. */
+    public static final List<String> FIELDS = List.of(
             "apiVersion",
             "kind",
             "metadata.namespace",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.kubernetes.OutlineLists;
 import dev.holdpoint.testing.KubeServer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -25,7 +26,8 @@ class OutlineListsTest {
     private final KubernetesClient pruning = new KubernetesClientBuilder()
             .withConfig(kube.client().getConfiguration())
             .withHttpClientFactory(new JdkHttpClientFactory())
-            .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("outlines", new OutlineLists()))
+            .withHttpClientBuilderConsumer(
+                    http -> http.addOrReplaceInterceptor("outlines", new OutlineLists(PrunedItemStore.FIELDS)))
             .build();
 
     @AfterEach

@@ -12,6 +12,7 @@ import dev.holdpoint.app.process.ServerLimits;
 import dev.holdpoint.app.process.SpareHeap;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.ApiServerTime;
+import dev.holdpoint.kubernetes.OutlineLists;
 import dev.holdpoint.kubernetes.runs.KubePodProof;
 import dev.holdpoint.kubernetes.runs.KubeRuns;
 import dev.holdpoint.kubernetes.runs.OwnJobs;
@@ -26,7 +27,6 @@ import dev.holdpoint.ports.SteadyClock;
 import dev.holdpoint.providercache.CacheClient;
 import dev.holdpoint.providercache.CacheServer;
 import dev.holdpoint.reconcile.ChangeReconciler;
-import dev.holdpoint.reconcile.OutlineLists;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.PrunedItemStore;
 import dev.holdpoint.reconcile.RoleDependencies;
@@ -114,7 +114,7 @@ public abstract class RoleCommand implements Callable<Integer> {
                         .withHttpClientFactory(new JdkHttpClientFactory())
                         .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("time", time)
                                 .addOrReplaceInterceptor("election", election)
-                                .addOrReplaceInterceptor("outlines", new OutlineLists())
+                                .addOrReplaceInterceptor("outlines", new OutlineLists(PrunedItemStore.FIELDS))
                                 .addOrReplaceInterceptor("metrics", metrics.apiRequests()))
                         .build()) {
             probes.metrics(metrics::scrape);

@@ -4,10 +4,10 @@ import dev.holdpoint.core.digest.Sha256;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +46,7 @@ final class EntryLog {
     }
 
     private static final class Storage {
-        private final Map<Key, Positions> index = new ConcurrentHashMap<>();
+        private final Map<Key, Positions> index = new HashMap<>();
         private Proven[] entries = new Proven[16];
         private int size;
     }
@@ -123,7 +123,11 @@ final class EntryLog {
 
     /** The facts of one type under a key, newest first. */
     <T extends Fact> Stream<T> newest(Key key, Class<T> type) {
-        return Stream.iterate(storage.index.get(key), Objects::nonNull, it -> it.earlier)
+        Positions last;
+        synchronized (storage) {
+            last = storage.index.get(key);
+        }
+        return Stream.iterate(last, Objects::nonNull, it -> it.earlier)
                 .filter(it -> it.at < entries.size())
                 .map(it -> entries.get(it.at).fact())
                 .filter(type::isInstance)

@@ -1,4 +1,4 @@
-package dev.holdpoint.reconcile;
+package dev.holdpoint.kubernetes;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -30,14 +30,18 @@ public final class OutlineLists implements Interceptor {
     private static final String ALL_CHANGES = "/" + HasMetadata.getApiVersion(InfrastructureChange.class) + "/"
             + HasMetadata.getPlural(InfrastructureChange.class);
 
-    private static final TokenFilter ITEM = Fields.of(PrunedItemStore.FIELDS);
+    private final TokenFilter list;
 
-    private static final TokenFilter LIST = new TokenFilter() {
-        @Override
-        public TokenFilter includeProperty(String name) {
-            return name.equals("items") ? ITEM : INCLUDE_ALL;
-        }
-    };
+    /** @param fields the dotted paths that are kept of each change */
+    public OutlineLists(List<String> fields) {
+        TokenFilter item = Fields.of(fields);
+        this.list = new TokenFilter() {
+            @Override
+            public TokenFilter includeProperty(String name) {
+                return name.equals("items") ? item : INCLUDE_ALL;
+            }
+        };
+    }
 
     /** Only an informer lists all changes without pages. */
     @Override
@@ -49,7 +53,7 @@ public final class OutlineLists implements Interceptor {
                 && !query.contains("limit=")
                 && !query.contains("watch=");
         try {
-            return whole ? new Pruning(consumer) : consumer;
+            return whole ? new Pruning(consumer, list) : consumer;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -98,11 +102,11 @@ public final class OutlineLists implements Interceptor {
         /** An error page of a proxy is passed on as it is. */
         private boolean isJson;
 
-        Pruning(AsyncBody.Consumer<List<ByteBuffer>> next) throws IOException {
+        Pruning(AsyncBody.Consumer<List<ByteBuffer>> next, TokenFilter list) throws IOException {
             this.next = next;
             this.parser = JSON.createNonBlockingByteBufferParser();
             this.filter = new FilteringGeneratorDelegate(
-                    JSON.createGenerator(pruned), LIST, TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true);
+                    JSON.createGenerator(pruned), list, TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true);
         }
 
         @Override

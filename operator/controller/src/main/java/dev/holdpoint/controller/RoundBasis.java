@@ -1,0 +1,65 @@
+package dev.holdpoint.controller;
+
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.round.RoundReader;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Finds out whether a round's plan and its approvals are still current. */
+record RoundBasis(RoundReader rounds) {
+    Basis of(
+            ChangeContext context,
+            FlowPhase stage,
+            ChangeBranch.Found branch,
+            Optional<InfrastructurePlan> plan,
+            Instant now) {
+        boolean planned =
+                stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.APPROVED || stage == FlowPhase.REJECTED;
+        if (plan.isEmpty()) {
+            return planned ? Basis.changed("the plan of this round is gone") : Basis.STANDS;
+        }
+        if (stage == FlowPhase.APPROVED && keptRoundHasExpired(context, now)) {
+            return Basis.changed("an approval that was kept from an earlier round has expired");
+        }
+        if (stage == FlowPhase.APPROVED && hasEnded(context, now)) {
+            return Basis.changed("the auto-approval rule that covered this plan has expired");
+        }
+        Basis basis = new StateView(context.state()).basis(plan.get(), context.settings());
+        if (basis.stale().isEmpty() && branch.standing().isPresent()) {
+            boolean same = RoundReader.inputs(context, branch.standing().get(), plan.get())
+                    .hex()
+                    .equals(plan.get().getSpec().inputs);
+            return same ? rounds.upstreams(context, plan.get()) : Basis.changed("the plan's inputs have changed");
+        }
+        return basis;
+    }
+
+    /** An order may wait in the queue until its auto-approval rule expires; the apply pod could then only refuse it. */
+    private static boolean hasEnded(ChangeContext context, Instant now) {
+        return order(context)
+                .flatMap(approved -> approved.ballot().cover())
+                .filter(cover -> !now.isBefore(cover.until()))
+                .isPresent();
+    }
+
+    private static boolean keptRoundHasExpired(ChangeContext context, Instant now) {
+        return order(context).stream()
+                .flatMap(approved -> approved.ballot().kept().stream())
+                .anyMatch(kept -> context.history().polls(context.uid()).stream()
+                        .map(VoteContext::template)
+                        .anyMatch(template -> template.round() == kept.round() && !now.isBefore(template.expires())));
+    }
+
+    private static Optional<PlanApproved> order(ChangeContext context) {
+        return Optional.ofNullable(context.change().getStatus().approval)
+                .map(approval -> approval.order)
+                .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order)));
+    }
+}
