@@ -14,7 +14,16 @@ import java.util.stream.Stream;
 /** Derives a JSON schema from a record, so that a tool's schemas cannot differ from what it reads and returns. */
 final class RecordSchema {
     private static final Map<Type, String> SIMPLE = Map.of(
-            String.class, "string", Integer.class, "integer", Boolean.class, "boolean", boolean.class, "boolean");
+            String.class,
+            "string",
+            Integer.class,
+            "integer",
+            Double.class,
+            "number",
+            Boolean.class,
+            "boolean",
+            boolean.class,
+            "boolean");
 
     private RecordSchema() {}
 
