@@ -67,7 +67,7 @@ class ChangeBranchTest {
 
     /** Many changes stand on the same one, and each is looked at again and again. */
     @Test
-    void the_tree_of_its_base_is_read_once_however_often_it_is_looked_at() {
+    void its_own_files_and_those_of_its_base_are_read_once_however_often_it_is_looked_at() {
         InfrastructureChange change = world.change(Phase.Open);
         world.branch(change);
         ChangeContext context = world.context(change);
@@ -87,7 +87,7 @@ class ChangeBranchTest {
         ChangeBranch.Standing first = branches.of(watched).standing().orElseThrow();
         int atFirst = trees.get();
         assertThat(branches.of(watched).standing().orElseThrow().baseTree()).isEqualTo(first.baseTree());
-        assertThat(trees.get() - atFirst).as("trees read at the second look").isEqualTo(atFirst - 1);
+        assertThat(trees.get() - atFirst).as("trees read at the second look").isEqualTo(atFirst - 2);
     }
 
     @Test
