@@ -160,7 +160,7 @@ final class ControllerObserver {
         facts.unrecordedRefusal =
                 stage == FlowPhase.REFUSED && !context.history().refused(context.uid(), round);
         Optional<InfrastructurePlan> plan = ports.plans().find(context.uid(), round);
-        facts.basis = new RoundBasis(rounds)
+        facts.basis = new StalePlanCheck(rounds)
                 .of(context, stage, branch, plan, ports.clock().instant());
         Optional<RoundSources> sources = Optional.empty();
         Optional<Preview> preview = Optional.empty();

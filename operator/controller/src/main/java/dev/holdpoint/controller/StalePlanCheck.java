@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Finds out whether a round's plan and its approvals are still current. */
-record RoundBasis(RoundReader rounds) {
+record StalePlanCheck(RoundReader rounds) {
     Basis of(
             ChangeContext context,
             FlowPhase stage,
