@@ -19,7 +19,7 @@ plans="${3:-$(($(nproc) / 2 > 40 ? 40 : $(nproc) > 1 ? $(nproc) / 2 : 1))}"
 agents=holdpoint-agents
 export KUBECONFIG="$cluster/kubeconfigs/client-holdpoint-admin"
 [ -e "$KUBECONFIG" ] || { echo "no cluster is up; run ./holdpoint demo --estate=plain first" >&2; exit 2; }
-kubectl="$(ls -t "$cache"/tools/kubernetes-*/kubectl | head -1)"
+kubectl="$(ls -t "$cache"/tools/conda/kubernetes-client-*/bin/kubectl | head -1)"
 work="$(mktemp -d)"
 # Changes that wait end by their requester's word, the others can go at once.
 take_back() {

@@ -149,7 +149,7 @@ final class LedgerSteps {
             approved = hold.withEvidence(seen, approved);
         }
         Ledger.Draft draft = Ledger.Draft.of(now(), approved);
-        // Whoever verifies the ledger has the time of the entry alone, and a rule may end between look and entry.
+        // A verifier has only the entry's time, and a rule may expire between the check and the entry.
         Instant written = context.history().timeOfNext(draft.time());
         return cover.isPresent() && !written.isBefore(cover.get().until()) ? Optional.empty() : Optional.of(draft);
     }

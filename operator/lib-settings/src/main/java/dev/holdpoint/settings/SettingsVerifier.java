@@ -141,7 +141,7 @@ public final class SettingsVerifier {
                 .orElseGet(() -> SignaturePolicy.settings(document, before, roster));
     }
 
-    /** Whether the ledger has exactly this document, which is then in force whoever has signed the object. */
+    /** Whether the ledger has exactly this document. It is then in force regardless of the object's signatures. */
     public boolean isRecorded(HasMetadata object, SettingsHistory history) {
         SettingsDocument document = texts.document(object);
         Optional<SettingsDocument> before =
