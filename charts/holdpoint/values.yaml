@@ -123,7 +123,7 @@ runs:
   # Of the engine and its providers, and of the sidecar, merged with the defaults. An apply requests its memory limit.
   resources: {}
   sidecarResources: {}
-  # Further NetworkPolicy egress rules for plan and apply runs, such as port 22 for Git over SSH.
+  # Further NetworkPolicy egress rules for plan and apply runs, such as port 22 for Git over SSH. `holdpoint init` adds DNS and the forge's port.
   egress: []
 # The admission policies name the next three values.
 proxy:
@@ -135,5 +135,5 @@ proxy:
 extraCAs: ""
 # true on GKE Autopilot, which adds a node affinity to apply pods.
 autopilot: false
-# true lets applies reach the API server under Cilium. auto looks for Cilium's API in the cluster.
+# true lets runs reach DNS on the node, and applies the API server, under Cilium. auto looks for Cilium's API in the cluster.
 cilium: auto

@@ -1,5 +1,6 @@
 # The long-running roles. Operator and attestor have a leader and a standby. They are recreated, not rolled, because a release
-# without leader election must never overlap with the next.
+# without leader election must never overlap with the next. Their pods opt out of meshes and monitoring agents, because the
+# admission policies deny added containers and variables.
 # ${image}, ${pullPolicy}, ${rosterPin}, ${keys}, ${statesKey}, ${standbyStacks} and ${custodyMegabytes} are rendered at installation.
 apiVersion: apps/v1
 kind: Deployment
@@ -13,8 +14,18 @@ spec:
   selector: {matchLabels: {app.kubernetes.io/name: operator}}
   template:
     metadata:
-      labels: {app.kubernetes.io/part-of: holdpoint, app.kubernetes.io/name: operator}
+      labels:
+        app.kubernetes.io/part-of: holdpoint
+        app.kubernetes.io/name: operator
+        admission.datadoghq.com/enabled: "false"
+        sidecar.istio.io/inject: "false"
       annotations:
+        linkerd.io/inject: disabled
+        dynatrace.com/inject: "false"
+        instrumentation.opentelemetry.io/inject-dotnet: "false"
+        instrumentation.opentelemetry.io/inject-java: "false"
+        instrumentation.opentelemetry.io/inject-nodejs: "false"
+        instrumentation.opentelemetry.io/inject-python: "false"
         kubectl.kubernetes.io/default-container: operator
         eks.amazonaws.com/skip-containers: provider-cache
         azure.workload.identity/skip-containers: provider-cache
@@ -97,8 +108,18 @@ spec:
   selector: {matchLabels: {app.kubernetes.io/name: attestor}}
   template:
     metadata:
-      labels: {app.kubernetes.io/part-of: holdpoint, app.kubernetes.io/name: attestor}
+      labels:
+        app.kubernetes.io/part-of: holdpoint
+        app.kubernetes.io/name: attestor
+        admission.datadoghq.com/enabled: "false"
+        sidecar.istio.io/inject: "false"
       annotations:
+        linkerd.io/inject: disabled
+        dynatrace.com/inject: "false"
+        instrumentation.opentelemetry.io/inject-dotnet: "false"
+        instrumentation.opentelemetry.io/inject-java: "false"
+        instrumentation.opentelemetry.io/inject-nodejs: "false"
+        instrumentation.opentelemetry.io/inject-python: "false"
         kubectl.kubernetes.io/default-container: attestor
         eks.amazonaws.com/skip-containers: provider-cache
         azure.workload.identity/skip-containers: provider-cache
@@ -179,7 +200,18 @@ spec:
   selector: {matchLabels: {app.kubernetes.io/name: canary}}
   template:
     metadata:
-      labels: {app.kubernetes.io/part-of: holdpoint, app.kubernetes.io/name: canary}
+      labels:
+        app.kubernetes.io/part-of: holdpoint
+        app.kubernetes.io/name: canary
+        admission.datadoghq.com/enabled: "false"
+        sidecar.istio.io/inject: "false"
+      annotations:
+        linkerd.io/inject: disabled
+        dynatrace.com/inject: "false"
+        instrumentation.opentelemetry.io/inject-dotnet: "false"
+        instrumentation.opentelemetry.io/inject-java: "false"
+        instrumentation.opentelemetry.io/inject-nodejs: "false"
+        instrumentation.opentelemetry.io/inject-python: "false"
     spec:
       serviceAccountName: canary
       enableServiceLinks: false
@@ -221,7 +253,18 @@ spec:
   selector: {matchLabels: {app.kubernetes.io/name: retention}}
   template:
     metadata:
-      labels: {app.kubernetes.io/part-of: holdpoint, app.kubernetes.io/name: retention}
+      labels:
+        app.kubernetes.io/part-of: holdpoint
+        app.kubernetes.io/name: retention
+        admission.datadoghq.com/enabled: "false"
+        sidecar.istio.io/inject: "false"
+      annotations:
+        linkerd.io/inject: disabled
+        dynatrace.com/inject: "false"
+        instrumentation.opentelemetry.io/inject-dotnet: "false"
+        instrumentation.opentelemetry.io/inject-java: "false"
+        instrumentation.opentelemetry.io/inject-nodejs: "false"
+        instrumentation.opentelemetry.io/inject-python: "false"
     spec:
       serviceAccountName: retention
       enableServiceLinks: false

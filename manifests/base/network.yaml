@@ -1,5 +1,4 @@
-# Run pods reach what they are named here and nothing else. A network plugin that enforces policies is needed; the local
-# cluster's bridge enforces none, and reaches nothing beyond the node.
+# Run pods may reach only the destinations in this file. That takes a network plugin that enforces NetworkPolicies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: holdpoint-deny, namespace: holdpoint-runs-plan}
@@ -52,7 +51,8 @@ spec:
     ports: [{protocol: TCP, port: 8443}, {protocol: TCP, port: 8444}]
 ---
 # Cloud interfaces, Git and the API server, by HTTPS; never the cloud's metadata service. What the sidecar may reach,
-# the engine may reach.
+# the engine may reach. The link-local addresses are resolvers, on port 53 only: NodeLocal DNSCache (also on GKE
+# Autopilot), Cloud DNS for GKE, and LocalDNS on AKS.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: holdpoint-https, namespace: holdpoint-runs-plan}
@@ -65,6 +65,9 @@ spec:
     ports: [{protocol: TCP, port: 443}, {protocol: TCP, port: 6443}]
   - to:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
+    - ipBlock: {cidr: 169.254.20.10/32}
+    - ipBlock: {cidr: 169.254.169.254/32}
+    - ipBlock: {cidr: 169.254.10.11/32}
     ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]
 ---
 apiVersion: networking.k8s.io/v1
@@ -79,6 +82,9 @@ spec:
     ports: [{protocol: TCP, port: 443}, {protocol: TCP, port: 6443}]
   - to:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
+    - ipBlock: {cidr: 169.254.20.10/32}
+    - ipBlock: {cidr: 169.254.169.254/32}
+    - ipBlock: {cidr: 169.254.10.11/32}
     ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]
 ---
 # Only run pods hand over to the roles; probes come from the node.

@@ -68,6 +68,10 @@
 {{- $rules = append $rules (dict "to" $to "ports" (list (dict "protocol" "TCP" "port" (atoi (last $address))))) -}}
 {{- end -}}
 {{- $cilium := ternary ($.Capabilities.APIVersions.Has "cilium.io/v2") $.Values.cilium (has (toString $.Values.cilium) (list "auto" "<nil>")) -}}
+{{- if $cilium -}}
+{{- /* Under Cilium no ipBlock matches a resolver on the node. */ -}}
+{{- $rules = append $rules (dict "ports" (list (dict "protocol" "UDP" "port" 53) (dict "protocol" "TCP" "port" 53))) -}}
+{{- end -}}
 {{- if and $cilium (eq (index . 1) "apply") -}}
 {{- /* Under Cilium no ipBlock matches a node or the API server. A rule without destinations does. */ -}}
 {{- $rules = append $rules (dict "ports" (list (dict "protocol" "TCP" "port" 443) (dict "protocol" "TCP" "port" 6443))) -}}

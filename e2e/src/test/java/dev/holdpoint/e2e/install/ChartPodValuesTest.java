@@ -231,7 +231,7 @@ class ChartPodValuesTest {
         "true, other.io/v1, true",
         "false, cilium.io/v2, false"
     })
-    void under_cilium_applies_get_a_rule_that_matches_the_api_server(String value, String api, boolean expected)
+    void under_cilium_runs_get_rules_that_match_dns_and_the_api_server(String value, String api, boolean expected)
             throws IOException {
         Map<String, JsonNode> objects = charted("cilium: " + value, "--api-versions", api);
         JsonNode rule = YAML.readTree("ports: [{protocol: TCP, port: 443}, {protocol: TCP, port: 6443}]");
@@ -239,6 +239,57 @@ class ChartPodValuesTest {
         assertThat(egress(objects, "apply").valueStream().anyMatch(rule::equals))
                 .isEqualTo(expected);
         assertThat(egress(objects, "plan")).doesNotContain(rule);
+
+        JsonNode dns = YAML.readTree("ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}]");
+        for (String kind : List.of("plan", "apply")) {
+            assertThat(egress(objects, kind).valueStream().anyMatch(dns::equals))
+                    .as(kind)
+                    .isEqualTo(expected);
+        }
+    }
+
+    /** One of the resolvers shares its address with the metadata service. */
+    @Test
+    void runs_reach_link_local_addresses_only_for_dns() throws IOException {
+        Map<String, JsonNode> objects = charted("{}");
+        for (String kind : List.of("plan", "apply")) {
+            assertThat(egress(objects, kind)
+                            .valueStream()
+                            .filter(rule -> rule.findValuesAsText("cidr").stream()
+                                    .anyMatch(cidr -> cidr.startsWith("169.254."))))
+                    .singleElement()
+                    .satisfies(rule -> {
+                        assertThat(rule.findValuesAsText("cidr"))
+                                .containsExactly("169.254.20.10/32", "169.254.169.254/32", "169.254.10.11/32");
+                        assertThat(rule.findValuesAsText("port")).containsExactly("53", "53");
+                        assertThat(rule.findValuesAsText("protocol")).containsExactly("UDP", "TCP");
+                    });
+        }
+    }
+
+    @Test
+    void the_roles_opt_out_of_injection_whatever_the_values_say() throws IOException {
+        Map<String, JsonNode> objects = charted("""
+                podLabels: {admission.datadoghq.com/enabled: "true"}
+                podAnnotations: {linkerd.io/inject: enabled}
+                """);
+        for (String role : List.of("operator", "attestor", "canary", "retention")) {
+            JsonNode metadata = pod(objects, role).path("metadata");
+            for (String label : List.of("admission.datadoghq.com/enabled", "sidecar.istio.io/inject")) {
+                assertThat(metadata.path("labels").path(label).textValue())
+                        .as(role + " " + label)
+                        .isEqualTo("false");
+            }
+            JsonNode annotations = metadata.path("annotations");
+            assertThat(annotations.path("linkerd.io/inject").textValue()).isEqualTo("disabled");
+            for (String language : List.of("dotnet", "java", "nodejs", "python")) {
+                assertThat(annotations
+                                .path("instrumentation.opentelemetry.io/inject-" + language)
+                                .textValue())
+                        .as(role + " " + language)
+                        .isEqualTo("false");
+            }
+        }
     }
 
     @ParameterizedTest
