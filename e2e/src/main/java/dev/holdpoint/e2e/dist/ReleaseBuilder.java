@@ -95,7 +95,9 @@ public final class ReleaseBuilder {
             }
         };
 
-        ReleaseInfo release = new ReleaseInfo(unnamed.version(), image);
+        ReleaseInfo release = target instanceof ImageTarget.Existing
+                ? new ReleaseInfo(unnamed.version(), image, Optional.empty())
+                : ReleaseInfo.of(root, image);
         CliArchive cli = new CliArchive(root, cache, progress);
         Path home = cli.assemble(release, staging);
         FileCopies.copy(licenses.resolve("libraries"), home.resolve("licenses/libraries"));

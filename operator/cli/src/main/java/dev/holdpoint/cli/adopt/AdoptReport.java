@@ -55,7 +55,8 @@ public record AdoptReport(
         WORKSPACE,
         STATE,
         MODULE,
-        TOOL;
+        TOOL,
+        NETWORK;
 
         @JsonValue
         public String word() {

@@ -112,7 +112,7 @@ public final class AdoptText {
                                 + (kind.getValue().size() == 1
                                         ? ""
                                         : " (" + kind.getValue().size() + ")");
-                    case VARIABLE, SECRET, CREDENTIAL, WORKSPACE, TOOL ->
+                    case VARIABLE, SECRET, CREDENTIAL, WORKSPACE, TOOL, NETWORK ->
                         kind.getKey().word() + " " + some(kind.getValue(), MAX_NAMES);
                 })
                 .collect(Collectors.joining("; "));

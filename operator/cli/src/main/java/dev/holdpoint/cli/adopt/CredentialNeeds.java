@@ -89,7 +89,7 @@ final class CredentialNeeds {
     }
 
     /** The type of each provider that {@code required_providers} gives a local name. */
-    private static Map<String, String> localNames(LoadedModules modules) {
+    static Map<String, String> localNames(LoadedModules modules) {
         Map<String, String> types = new HashMap<>();
         modules.blocks("terraform")
                 .flatMap(terraform -> terraform.body().blocks("required_providers").stream())

@@ -161,6 +161,7 @@ final class StackDrafter {
                         || unit.filter(it -> it.sets(name)).isPresent());
         unit.ifPresent(it -> UnitNeeds.report(draft, it));
         CredentialNeeds.report(draft, modules);
+        PortNeeds.report(draft, modules);
         ProgramNeeds.report(draft, modules);
         StateNeeds.workspace(draft, modules);
         unit.flatMap(TerragruntUnit::backend)

@@ -7,6 +7,7 @@ import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,6 +24,8 @@ import java.util.regex.Pattern;
  * @param user the caller's Kubernetes user name; empty if the cluster was not asked
  * @param values the chart values that follow from it
  * @param concurrentPlans empty if the nodes are unknown
+ * @param architectures of the nodes
+ * @param resolvers the addresses of the cluster's DNS
  * @param warnings about the values that could not be found
  */
 record ClusterFacts(
@@ -31,7 +34,10 @@ record ClusterFacts(
         String installer,
         Map<String, List<String>> values,
         Optional<Integer> concurrentPlans,
+        List<String> architectures,
+        List<String> resolvers,
         List<String> warnings) {
+    static final String ARCHITECTURE = "kubernetes.io/arch";
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9@._:/|+=~-]{1,253}");
 
     /** The webhooks that give pods a cloud identity on EKS and AKS. */
@@ -52,35 +58,56 @@ record ClusterFacts(
                             ClusterFacts::user),
                     Map.of(),
                     Optional.empty(),
+                    List.of(),
+                    List.of(),
                     List.of(
-                            "The cluster was not asked for its own user names. On Gardener or the like, set controllerManagers and schedulers before you install."));
+                            "The cluster was not asked for its own user names. On Gardener or the like, set controllerManagers and schedulers before you install.",
+                            "The cluster was not asked for its DNS address. On EKS Auto Mode and GKE, add it to runs.egress (docs/install/cluster-settings.md#dns)."));
         }
         String otherwise = ". Without access to the cluster, pass --no-cluster --installer USER.";
         try (KubernetesClient client = options.cluster.client()) {
             String user = new StateClient(client).user();
             List<String> warnings = new ArrayList<>();
+            List<Node> nodes = permitted("concurrentPlans and nodeSelector", warnings, () -> nodes(client))
+                    .orElse(List.of());
             return new ClusterFacts(
                     Optional.of(client.getMasterUrl().toString()),
                     Optional.of(user),
                     user(Objects.requireNonNullElse(options.installer, user)),
                     values(client, warnings),
+                    PlanCapacity.of(nodes),
+                    nodes.stream()
+                            .map(node -> node.getMetadata().getLabels().get(ARCHITECTURE))
+                            .filter(Objects::nonNull)
+                            .distinct()
+                            .sorted()
+                            .toList(),
                     permitted(
-                                    "concurrentPlans",
+                                    "the rule for DNS in runs.egress",
                                     warnings,
-                                    () -> KubeFailure.of(
-                                            "list the nodes",
-                                            () -> client.nodes()
-                                                    .list(new ListOptionsBuilder()
-                                                            .withLimit(PlanCapacity.ENOUGH_NODES)
-                                                            .build())
-                                                    .getItems()))
-                            .flatMap(PlanCapacity::of),
+                                    () -> ClusterDns.addresses(client, version(client)))
+                            .orElse(List.of()),
                     warnings);
         } catch (UserError | Stalled e) {
             throw InitContext.wrong(e.getMessage() + otherwise);
         } catch (Unavailable e) {
             throw new Unavailable(e.getMessage() + otherwise, e);
         }
+    }
+
+    private static String version(KubernetesClient client) {
+        return KubeFailure.of("ask the API server for its version", client::getKubernetesVersion)
+                .getGitVersion();
+    }
+
+    private static List<Node> nodes(KubernetesClient client) {
+        return KubeFailure.of(
+                "list the nodes",
+                () -> client.nodes()
+                        .list(new ListOptionsBuilder()
+                                .withLimit(PlanCapacity.ENOUGH_NODES)
+                                .build())
+                        .getItems());
     }
 
     private static String user(String name) {

@@ -5,6 +5,7 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StateCopiesSpec;
 import dev.holdpoint.cli.adopt.SettingsYaml;
+import dev.holdpoint.cli.install.EgressRule;
 import dev.holdpoint.cli.install.Home;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.UserKey;
@@ -34,6 +35,7 @@ final class FirstRun {
     private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private final ClusterFacts cluster;
     private final ObjectNode values;
+    private final InstallerNames installers;
     private final ForgeSite site;
     private final GitUsers users;
     private final Team team;
@@ -56,6 +58,7 @@ final class FirstRun {
         StarterValues chart = new StarterValues(context, home);
         cluster = ClusterFacts.of(context);
         values = chart.values(cluster);
+        installers = InstallerNames.check(StarterValues.installers(values), cluster.user());
         site = ForgeSite.of(context);
         users = GitUsers.of(context, site);
         ForgeDirectory forge = site.directory(users.operator().token());
@@ -77,6 +80,7 @@ final class FirstRun {
                 List.of(secrets.folder().secrets(), secrets.folder().statesKey()),
                 "pass another folder with --secrets");
         repository = site.spec();
+        EgressRule.toRepository(repository.url).ifPresent(rule -> StarterValues.allow(values, rule));
         repository.stateCopies = copies.orElse(null);
         repository.baseBranch =
                 Objects.requireNonNullElse(options.branch, users.operator().defaultBranch());
@@ -131,7 +135,11 @@ final class FirstRun {
         context.row("Cluster", cluster.server().orElse("not asked"));
         context.row("Installer", String.join(", ", StarterValues.installers(values)));
         cluster.values().keySet().forEach(name -> context.row("", name + ": " + values.get(name)));
+        values.at("/runs/egress").forEach(rule -> context.row("", "runs.egress: " + rule));
         context.row("Image", values.path("image").asText());
+        if (!values.at("/runs/nodeSelector").isEmpty()) {
+            context.row("", "runs.nodeSelector: " + values.at("/runs/nodeSelector"));
+        }
         team.agents().forEach((name, owner) -> context.row("Agent", name + ", run by " + owner.name()));
         team.approvers().forEach(this::summarize);
         contributors.print(context);
@@ -155,6 +163,7 @@ final class FirstRun {
         stacks.ci().print(context);
         context.say("");
         warnings().forEach(context::warn);
+        installers.print(context);
     }
 
     private void summarize(Approver approver) {
@@ -204,6 +213,7 @@ final class FirstRun {
         }
         warnings.addAll(users.warnings());
         warnings.addAll(cluster.warnings());
+        StarterValues.mixedNodes(values, cluster).ifPresent(warnings::add);
         reviewsUnsafe.ifPresent(
                 why -> warnings.add("Pull request reviews will not count, and ordinary pull requests are not planned: "
                         + why

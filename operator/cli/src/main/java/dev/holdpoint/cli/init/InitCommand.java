@@ -208,10 +208,19 @@ public final class InitCommand implements Callable<Integer> {
         stacks.ci().step().ifPresent(steps::add);
         stacks.stacks().stream()
                 .map(Adoption.DraftedStack::stack)
-                .filter(stack -> stack.needs().stream().anyMatch(need -> need.kind() != AdoptReport.NeedKind.STATE))
+                .filter(stack -> stack.needs().stream()
+                        .anyMatch(need -> need.kind() != AdoptReport.NeedKind.STATE
+                                && need.kind() != AdoptReport.NeedKind.NETWORK))
                 .forEach(stack -> steps.add(
                         "Give " + stack.name() + " what the comments in its file ask for: holdpoint settings edit -f "
                                 + ShellWord.of(folder.stacks().resolve(stack.file()))));
+        stacks.stacks().stream()
+                .flatMap(draft -> draft.stack().needs().stream())
+                .filter(need -> need.kind() == AdoptReport.NeedKind.NETWORK)
+                .map(AdoptReport.Need::name)
+                .distinct()
+                .forEach(server -> steps.add("Let runs reach " + server + " with a rule in runs.egress of "
+                        + folder.values() + " (docs/install/cluster-settings.md#networks)."));
         if (!missing.isEmpty()) {
             context.say("");
             context.say("Signatures are missing:");

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.cli.adopt.SettingsYaml;
+import dev.holdpoint.cli.install.EgressRule;
 import dev.holdpoint.cli.install.Home;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.settings.YamlDocuments;
@@ -22,6 +23,7 @@ final class StarterValues {
 
     private final ObjectNode own = NODES.objectNode();
     private final String image;
+    private final Optional<String> architecture;
 
     /** @param home empty if the CLI was started without its launcher */
     StarterValues(InitContext context, Optional<Home> home) {
@@ -40,6 +42,7 @@ final class StarterValues {
                 Optional.empty(),
                 "this build names no image; pass --image NAME@sha256:DIGEST (docs/install/install.md says how to build and push one)",
                 StarterValues::image);
+        architecture = home.flatMap(it -> it.architectureOf(image));
     }
 
     private static String image(String text) {
@@ -68,6 +71,13 @@ final class StarterValues {
             }
         }
         own.remove(List.of("rosterPin", "statesKey"));
+        JsonNode runs = own.path("runs");
+        if (own.hasNonNull("runs")
+                && (!runs.isObject()
+                        || (runs.hasNonNull("egress") && !runs.get("egress").isArray()))) {
+            throw InitContext.wrong(
+                    "runs must be a mapping, and runs.egress a list of NetworkPolicy rules; pass them with --values FILE");
+        }
         if (own.path("keys").asText().startsWith("aws-kms")) {
             throw InitContext.wrong(
                     "init writes plain Secrets, which keys: aws-kms refuses; docs/security/keys.md says how to move to KMS afterwards");
@@ -138,13 +148,41 @@ final class StarterValues {
         cluster.concurrentPlans().ifPresent(plans -> values.put("concurrentPlans", plans));
         values.put("finishedChangeDays", 90);
         values.putObject("console").put("enabled", true);
+        // Also for an image with several architectures, because a plan pins the provider packages of one.
+        architecture
+                .or(() -> cluster.architectures().stream()
+                        .findFirst()
+                        .filter(only -> cluster.architectures().size() == 1))
+                .ifPresent(name -> Stream.of("/nodeSelector", "/runs/nodeSelector")
+                        .forEach(selector -> values.withObject(selector).put(ClusterFacts.ARCHITECTURE, name)));
         ObjectNode given = own.deepCopy();
         values.properties().stream()
                 .map(Map.Entry::getKey)
                 .filter(name -> given.path(name).isArray() && given.path(name).isEmpty())
                 .forEach(given::remove);
         merge(values, given);
+        cluster.resolvers().forEach(address -> allow(values, EgressRule.toResolver(address)));
         return values;
+    }
+
+    /** Adds a rule to those that the user gave. */
+    static void allow(ObjectNode values, EgressRule rule) {
+        ArrayNode rules = values.withArray("/runs/egress");
+        if (rules.valueStream().noneMatch(rule.tree()::equals)) {
+            rules.add(rule.tree());
+        }
+    }
+
+    /** A warning if pods could get a node on which the image does not run. */
+    static Optional<String> mixedNodes(ObjectNode values, ClusterFacts cluster) {
+        boolean selected = Stream.of("/nodeSelector", "/runs/nodeSelector")
+                .allMatch(selector -> values.at(selector).has(ClusterFacts.ARCHITECTURE));
+        return selected || cluster.architectures().size() < 2
+                ? Optional.empty()
+                : Optional.of("The nodes are " + String.join(" and ", cluster.architectures())
+                        + ", and the image's architecture is unknown. Before you install, set "
+                        + ClusterFacts.ARCHITECTURE
+                        + " in nodeSelector and runs.nodeSelector of values.yaml.");
     }
 
     static List<String> installers(ObjectNode values) {

@@ -9,6 +9,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.settings.YamlDocuments;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The chart values that {@code install} checks against the cluster. The chart's schema validates all of them. */
 record ChartValues(Path file, JsonNode tree) {
@@ -57,6 +58,17 @@ record ChartValues(Path file, JsonNode tree) {
 
     Hardening hardening() {
         return tree.path("hardening").asText().equals("Audit") ? Hardening.Audit : Hardening.Enforce;
+    }
+
+    /** A warning if runs may not connect to the repository's port. Plans work without that, and the first approved apply fails. */
+    Optional<String> blockedRepository(String url) {
+        boolean proxied =
+                url.startsWith("https:") && !tree.at("/proxy/url").asText("").isEmpty();
+        return EgressRule.toRepository(url)
+                .filter(rule -> !proxied && !rule.hasPortIn(tree.at("/runs/egress")))
+                .map(rule -> "applies fetch from " + rule.host() + " on port " + rule.port()
+                        + ", which the NetworkPolicies of runs block. Add this rule to runs.egress in " + file + ": "
+                        + rule.tree());
     }
 
     /** A list of names; a single name counts as a list of one, as it does for the chart. */

@@ -14,15 +14,12 @@ import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Installation;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.VersionInfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +28,6 @@ import java.util.Optional;
 /** Checks a cluster before {@code install} changes anything in it. */
 final class ClusterCheck {
     private static final int OLDEST_MINOR = 30;
-    private static final long APPLY_MEMORY = 5L << 30;
 
     /** A sample of what the chart creates, as API group and resource. */
     private static final List<List<String>> CREATED = List.of(
@@ -66,13 +62,24 @@ final class ClusterCheck {
             throw new UserError(
                     Exit.BAD_INPUT,
                     "you are " + user + ", and " + values.file() + " names the installers " + values.list("installers")
-                            + ". Only they can change Holdpoint; use their credentials, or add your name.");
+                            + ". Only they can change Holdpoint; " + howToBeInstaller(user, values.list("installers")));
         }
         permissions(user);
         controlPlane();
-        roomForApplies();
+        new NodeCheck(client, values).selectors().forEach(warn);
         operator().ifPresent(this::sameInstallation);
         return "Kubernetes " + version.getGitVersion() + " at " + client.getMasterUrl() + ", as " + user;
+    }
+
+    static String howToBeInstaller(String user, List<String> installers) {
+        Optional<String> role = EksSession.of(user).map(EksSession::role);
+        return installers.stream()
+                .flatMap(installer -> EksSession.of(installer).stream())
+                .filter(pinned -> role.equals(Optional.of(pinned.role())))
+                .findFirst()
+                .map(pinned -> "your AWS role is the same, so set `role_session_name = " + pinned.session()
+                        + "` in your AWS profile.")
+                .orElse("use their credentials, or add your name.");
     }
 
     private void permissions(String user) {
@@ -133,31 +140,6 @@ final class ClusterCheck {
                 ? Optional.empty()
                 : Optional.of("the control plane may run as " + String.join(", ", missing) + ", which " + values.file()
                         + " does not list in `" + value + "`.");
-    }
-
-    /** Plans need far less, so without this warning a small cluster would show the problem only after the first approval. */
-    private void roomForApplies() {
-        JsonNode runs = values.tree().path("runs");
-        if (runs.has("resources") || runs.has("sidecarResources")) {
-            return;
-        }
-        List<Node> nodes;
-        try {
-            nodes = client.nodes().list().getItems();
-        } catch (KubernetesClientException e) {
-            // A dedicated installer may not read nodes.
-            if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
-                return;
-            }
-            throw KubeFailure.of("list the nodes", e);
-        }
-        if (nodes.stream()
-                .map(node -> node.getStatus().getAllocatable().get("memory"))
-                .noneMatch(
-                        memory -> memory != null && memory.getNumericalAmount().longValue() > APPLY_MEMORY)) {
-            warn.accept("an apply requests 5 GiB of memory, and no node has that much now. For small nodes, lower"
-                    + " runs.resources (docs/install/cluster-settings.md).");
-        }
     }
 
     private Optional<Deployment> operator() {

@@ -37,6 +37,16 @@ public record Home(Path root) {
 
     /** The image of this release, by digest. A clone names none. */
     public Optional<String> image() {
+        return release("image");
+    }
+
+    /** The processor architecture of an image, if it is this release's under any name and the release records it. */
+    public Optional<String> architectureOf(String image) {
+        return image().filter(own -> image.endsWith(own.substring(own.indexOf('@') + 1)))
+                .flatMap(own -> release("architecture"));
+    }
+
+    private Optional<String> release(String property) {
         Path file = root.resolve("release.properties");
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -47,6 +57,6 @@ public record Home(Path root) {
         } catch (IOException e) {
             throw new UserError(Exit.BAD_INPUT, "cannot read " + file + "; unpack the release archive again");
         }
-        return Optional.ofNullable(release.getProperty("image")).filter(image -> !image.isBlank());
+        return Optional.ofNullable(release.getProperty(property)).filter(value -> !value.isBlank());
     }
 }

@@ -171,6 +171,9 @@ public final class InstallCommand implements Callable<Integer> {
         new FolderSignatures(values.rosterPin(), recovery.inForce(stored.inForce())).require(settings);
         stored.requireReferences(settings);
         log.ok(settings.documents().size() + " settings have their signatures");
+        settings.all(ChangeRepository.class)
+                .forEach(repository ->
+                        values.blockedRepository(repository.getSpec().url).ifPresent(log::warn));
         PrivateFolder local = privateFolder(values);
         RoleSecretFile keys = new RoleSecretFile(client, local.secrets(), new SettingsInput(spec));
         keys.require(values, settings.all(ChangeRepository.class));
@@ -214,6 +217,7 @@ public final class InstallCommand implements Callable<Integer> {
 
         log.await(new PodReadiness(client)::obstacle);
         log.ok("all pods are ready");
+        new NodeCheck(client, values).roomForApplies().ifPresent(log::warn);
         Set<String> unrecovered = recovery.waiting(client);
         FolderSettings usable = recovery.without(unrecovered);
         Readiness ready = new Readiness(client);

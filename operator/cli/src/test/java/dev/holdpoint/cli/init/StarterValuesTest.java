@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.holdpoint.cli.install.EgressRule;
 import dev.holdpoint.cli.install.Home;
 import dev.holdpoint.cli.settings.SettingsInput;
 import java.io.IOException;
@@ -28,6 +29,8 @@ class StarterValuesTest {
             "ada",
             Map.of("schedulers", List.of("found")),
             Optional.of(24),
+            List.of(),
+            List.of(),
             List.of());
 
     @TempDir
@@ -41,7 +44,23 @@ class StarterValuesTest {
                 Files.createDirectories(new Home(home).chart()).resolve("values.yaml"));
     }
 
+    private static ClusterFacts cluster(List<String> architectures, String... resolvers) {
+        return new ClusterFacts(
+                Optional.empty(),
+                Optional.empty(),
+                "ada",
+                Map.of(),
+                Optional.empty(),
+                architectures,
+                List.of(resolvers),
+                List.of());
+    }
+
     private ObjectNode values(String... flags) {
+        return values(GARDENER, flags);
+    }
+
+    private ObjectNode values(ClusterFacts cluster, String... flags) {
         InitOptions options = CommandLine.populateCommand(new InitOptions(), flags);
         InitContext context = new InitContext(
                 options,
@@ -49,7 +68,45 @@ class StarterValuesTest {
                 new SettingsInput(new CommandLine(CommandSpec.create()).getCommandSpec()),
                 new PrintWriter(new StringWriter()),
                 Optional.empty());
-        return new StarterValues(context, Optional.of(new Home(home))).values(GARDENER);
+        return new StarterValues(context, Optional.of(new Home(home))).values(cluster);
+    }
+
+    @Test
+    void both_selectors_name_the_architecture_of_the_image() throws IOException {
+        Files.writeString(home.resolve("release.properties"), "image=" + IMAGE + "\narchitecture=amd64\n");
+        ClusterFacts mixed = cluster(List.of("amd64", "arm64"));
+        String mirrored = IMAGE.replace("example.com", "mirror.example");
+        String other = IMAGE.replace('0', '1');
+
+        ObjectNode values = values(mixed, "--image", mirrored, "--set", "runs.nodeSelector.pool=runs");
+        assertThat(values.findValuesAsText(ClusterFacts.ARCHITECTURE)).containsExactly("amd64", "amd64");
+        assertThat(values.at("/runs/nodeSelector/pool").asText()).isEqualTo("runs");
+        assertThat(StarterValues.mixedNodes(values, mixed)).isEmpty();
+
+        assertThat(values(cluster(List.of("arm64")), "--image", other).findValuesAsText(ClusterFacts.ARCHITECTURE))
+                .containsExactly("arm64", "arm64");
+        assertThat(StarterValues.mixedNodes(values(mixed, "--image", other), mixed)
+                        .orElseThrow())
+                .contains("amd64 and arm64", "runs.nodeSelector");
+    }
+
+    @Test
+    void the_rules_for_dns_and_the_forge_join_the_users_own() throws IOException {
+        Path file = Files.writeString(home.resolve("own.yaml"), "runs: {egress: [{ports: [{port: 22}]}]}");
+        ObjectNode values = values(cluster(List.of(), "10.100.0.10"), "--values", file.toString());
+        EgressRule forge =
+                EgressRule.toRepository("https://10.0.0.7:3000/shop/infra.git").orElseThrow();
+        StarterValues.allow(values, forge);
+        StarterValues.allow(values, forge);
+
+        assertThat(values.at("/runs/egress").findValuesAsText("port")).containsExactly("22", "53", "53", "3000");
+        assertThat(values.findValuesAsText("cidr")).containsExactly("10.100.0.10/32", "10.0.0.7/32");
+        assertThat(values(
+                                cluster(List.of(), "10.100.0.10"),
+                                "--values",
+                                Files.writeString(file, "runs: null").toString())
+                        .findValuesAsText("cidr"))
+                .containsExactly("10.100.0.10/32");
     }
 
     @Test
@@ -92,6 +149,8 @@ class StarterValuesTest {
                         "by digest",
                         "keys=aws-kms",
                         "docs/security/keys.md",
+                        "runs.egress=22",
+                        "a list of NetworkPolicy rules",
                         "statesKey=abc",
                         "init computes")
                 .forEach((pair, message) ->
