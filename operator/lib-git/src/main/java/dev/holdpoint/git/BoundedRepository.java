@@ -6,18 +6,20 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.jgit.internal.storage.file.FileRepository;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectInserter;
 import org.eclipse.jgit.lib.ObjectReader;
-import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.StoredConfig;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevObject;
@@ -34,12 +36,18 @@ final class BoundedRepository extends FileRepository {
     /** Larger blobs are streamed by JGit, never held whole. */
     private static final int HELD_WHOLE = 8 << 20;
 
-    /** Refs of ours that keep objects alive, each named by what it points at. */
-    static final String KEPT = "refs/kept/";
-
     private final long largest;
     private final Optional<BoundedRepository> below;
-    private volatile Thread negotiating;
+    /** The commits here that have a parent which is not. Those of the store below are not listed again. */
+    private volatile Set<ObjectId> oldest = Set.of();
+
+    /** Takes the place of refs in a store over another. Such a store is never repacked, and may lack an old commit that it keeps. */
+    private final Set<String> keptAbove = ConcurrentHashMap.newKeySet();
+
+    @SuppressWarnings(
+            "ThreadLocalUsage") // JGit asks the repository for its readers, so one fetch or push cannot be handed
+    // another.
+    private final ThreadLocal<Supplier<ObjectReader>> readers = new ThreadLocal<>();
 
     private BoundedRepository(FileRepositoryBuilder where, long largest, Optional<BoundedRepository> below)
             throws IOException {
@@ -81,60 +89,112 @@ final class BoundedRepository extends FileRepository {
         config.setString("core", null, "hooksPath", "no-hooks");
         config.setBoolean("gc", null, "autoDetach", false);
         config.setString("gc", null, "prunePackExpire", Repacker.EVERY.toMinutes() + ".minutes.ago");
+        // A bitmap of a shallow history would be wrong once that is deepened.
+        config.setBoolean("pack", null, "buildBitmaps", false);
         // A redirect would carry our credentials to wherever it points.
         config.setString("http", null, "followRedirects", "false");
         config.save();
+        repository.oldest = rest.stream().flatMap(one -> one.oldest.stream()).collect(Collectors.toUnmodifiableSet());
+        // The last process may have ended in a fetch, and left a wrong shallow file.
+        repository.findOldest(repository.kept());
+        if (below.isEmpty()) {
+            repository.markShallow();
+        }
         return repository;
+    }
+
+    long largest() {
+        return largest;
     }
 
     /** What is kept here, by object id. */
     Set<String> kept() throws IOException {
-        Set<String> kept = new HashSet<>();
-        for (Ref ref : getRefDatabase().getRefsByPrefix(KEPT)) {
-            kept.add(ref.getName().substring(KEPT.length()));
+        return below.isEmpty() ? KeptRefs.of(this) : new HashSet<>(keptAbove);
+    }
+
+    /** Keeps exactly these objects, which have been fetched. */
+    void keep(Set<String> before, Set<String> now) throws IOException {
+        if (below.isEmpty()) {
+            KeptRefs.update(this, before, now);
+            return;
         }
-        return kept;
+        if (!below.get().oldest().isEmpty()) {
+            findOldest(now.stream().filter(id -> !before.contains(id)).toList());
+        }
+        keptAbove.addAll(now);
+        keptAbove.retainAll(now);
     }
 
-    /**
-     * Writes Git's {@code shallow} file from the objects that are here, and returns whether any history is missing.
-     *
-     * @param arrived commits that no ref keeps yet
-     */
-    boolean markShallow(Set<String> arrived) throws IOException {
-        Set<ObjectId> oldest = withMissingParents(arrived);
-        getObjectDatabase().setShallowCommits(oldest);
-        return !oldest.isEmpty();
+    /** The commits that have a parent which was not fetched. Empty in a full clone. */
+    Set<ObjectId> oldest() {
+        return below.isEmpty()
+                ? oldest
+                : Stream.concat(below.get().oldest().stream(), oldest.stream().filter(this::lacksParent))
+                        .collect(Collectors.toUnmodifiableSet());
     }
 
-    private Set<ObjectId> withMissingParents(Set<String> more) throws IOException {
-        Set<ObjectId> found = new HashSet<>();
+    /** Corrects Git's {@code shallow} file, in which the remote has listed the commits at which it stopped. */
+    void markShallow() throws IOException {
+        Set<ObjectId> listed = Set.copyOf(getObjectDatabase().getShallowCommits());
+        oldest = Stream.concat(oldest.stream(), listed.stream())
+                .filter(this::lacksParent)
+                .collect(Collectors.toUnmodifiableSet());
+        if (!oldest.equals(listed)) {
+            getObjectDatabase().setShallowCommits(oldest);
+        }
+    }
+
+    private boolean lacksParent(ObjectId id) {
+        try (ObjectReader reader = plainReader();
+                RevWalk walk = new RevWalk(reader)) {
+            return reader.has(id) && lacksParent(reader, walk.parseCommit(id));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the local Git objects", e);
+        }
+    }
+
+    private static boolean lacksParent(ObjectReader reader, RevCommit commit) throws IOException {
+        for (RevCommit parent : commit.getParents()) {
+            if (!reader.has(parent)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void findOldest(Collection<String> tips) throws IOException {
+        Set<ObjectId> found = new HashSet<>(oldest);
         Set<ObjectId> seen = new HashSet<>();
-        Deque<ObjectId> open = new ArrayDeque<>(getAdditionalHaves());
-        Stream.concat(kept().stream(), more.stream()).map(ObjectId::fromString).forEach(open::add);
-        try (ObjectReader reader = withShallow(Set.of());
+        Deque<ObjectId> open = new ArrayDeque<>();
+        tips.stream().map(ObjectId::fromString).forEach(open::add);
+        try (ObjectReader reader = plainReader();
                 RevWalk walk = new RevWalk(reader)) {
             walk.setRetainBody(false);
             while (!open.isEmpty()) {
                 ObjectId id = open.remove();
-                if (!seen.add(id) || !reader.has(id)) {
+                if (!seen.add(id)
+                        || !reader.has(id)
+                        || (below.isPresent() && below.get().getObjectDatabase().has(id))) {
                     continue;
                 }
                 RevObject object = walk.parseAny(id);
                 if (object instanceof RevTag tag) {
                     open.add(tag.getObject());
                 } else if (object instanceof RevCommit commit) {
-                    for (RevCommit parent : commit.getParents()) {
-                        if (reader.has(parent)) {
-                            open.add(parent);
-                        } else {
-                            found.add(commit.copy());
-                        }
+                    open.addAll(List.of(commit.getParents()));
+                    if (lacksParent(reader, commit)) {
+                        found.add(commit.copy());
                     }
                 }
             }
         }
-        return found;
+        oldest = Set.copyOf(found);
+    }
+
+    /** A reader whose walks fail where history is missing. */
+    ObjectReader plainReader() {
+        return new LayeredReader(
+                List.of(new LayeredReader.Layer(getObjectDatabase().newReader())), Set::of);
     }
 
     /**
@@ -143,53 +203,29 @@ final class BoundedRepository extends FileRepository {
      */
     @Override
     public ObjectReader newObjectReader() {
-        try {
-            if (Thread.currentThread().equals(negotiating)) {
-                return withShallow(kept().stream().map(ObjectId::fromString).collect(Collectors.toSet()));
-            }
-            return below.isEmpty()
-                            || below.get()
-                                    .getObjectDatabase()
-                                    .getShallowCommits()
-                                    .isEmpty()
-                    ? super.newObjectReader()
-                    : withShallow(withMissingParents(Set.of()));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the local Git objects", e);
+        if (readers.get() != null) {
+            return readers.get().get();
         }
+        Set<ObjectId> roots = below.isEmpty() ? Set.of() : oldest();
+        return roots.isEmpty()
+                ? super.newObjectReader()
+                : new LayeredReader(List.of(new LayeredReader.Layer(plainReader())), () -> roots);
     }
 
-    /**
-     * Runs a fetch with a depth, in which only the refs' own commits are offered to the remote. With protocol 0, as over SSH, JGit
-     * fails such a fetch once it has offered 64 commits. One fetch runs at a time.
-     */
-    <T> T offeringOnlyTips(FetchDepth.Attempt<T> fetch) throws IOException {
-        negotiating = Thread.currentThread();
+    /** Gives JGit these readers while this thread does the work. */
+    <T> T readThrough(Supplier<ObjectReader> instead, Attempt<T> work) throws IOException {
+        readers.set(instead);
         try {
-            return fetch.run();
+            return work.run();
         } finally {
-            negotiating = null;
+            readers.remove();
         }
-    }
-
-    private ObjectReader withShallow(Set<ObjectId> roots) {
-        ObjectReader plain = getObjectDatabase().newReader();
-        return new ObjectReader.Filter() {
-            @Override
-            protected ObjectReader delegate() {
-                return plain;
-            }
-
-            @Override
-            public Set<ObjectId> getShallowCommits() {
-                return roots;
-            }
-        };
     }
 
     @Override
     public Set<ObjectId> getAdditionalHaves() throws IOException {
         Set<ObjectId> haves = new HashSet<>();
+        keptAbove.forEach(id -> haves.add(ObjectId.fromString(id)));
         if (below.isPresent()) {
             below.get().kept().forEach(id -> haves.add(ObjectId.fromString(id)));
         }

@@ -1,7 +1,6 @@
 package dev.holdpoint.git;
 
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
@@ -11,20 +10,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
-import org.eclipse.jgit.lib.BatchRefUpdate;
-import org.eclipse.jgit.lib.NullProgressMonitor;
-import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.Ref;
-import org.eclipse.jgit.revwalk.RevWalk;
 import org.eclipse.jgit.transport.FetchConnection;
 import org.eclipse.jgit.transport.PackLock;
-import org.eclipse.jgit.transport.ReceiveCommand;
 import org.eclipse.jgit.transport.Transport;
 
 /**
- * Lists the remote's refs, then fetches their objects. Local refs keep the objects alive and tell the remote what is
- * already here. They are named by object id, so that no name at the remote, such as a branch that becomes a folder of
- * branches, can block the next fetch.
+ * Lists the remote's refs, then fetches their objects.
  */
 final class Fetching {
     private final Transport transport;
@@ -47,8 +39,7 @@ final class Fetching {
      */
     SortedMap<String, String> fetch(RefScope scope, BiPredicate<String, String> wanted, boolean keepOthers)
             throws IOException {
-        depth.limit(transport);
-        try (FetchConnection connection = transport.openFetch(scope.specs())) {
+        try (FetchConnection connection = depth.open(transport, scope)) {
             SortedMap<String, Ref> advertised = advertised(connection.getRefs(), scope);
             Set<String> kept = local.kept();
             Set<String> keep = new HashSet<>(keepOthers ? kept : Set.of());
@@ -61,16 +52,14 @@ final class Fetching {
                     keep.add(id);
                     // A pack that was lost since, however that came about, is fetched again.
                     if (!kept.contains(id)
-                            || !depth.covers(id)
+                            || depth.deepens()
                             || !local.getObjectDatabase().has(ref.getObjectId())) {
                         missing.put(id, ref);
                     }
                 }
             });
-            if (!missing.isEmpty()) {
-                depth.fetch(transport, connection, missing.values());
-            }
-            keep(kept, keep);
+            depth.fetch(connection, names, missing.values());
+            local.keep(kept, keep);
             for (PackLock lock : connection.getPackLocks()) {
                 lock.unlock();
             }
@@ -99,47 +88,5 @@ final class Fetching {
         }
         agents.entrySet().stream().limit(most).forEach(agent -> others.put(agent.getKey(), agent.getValue()));
         return others;
-    }
-
-    private void keep(Set<String> before, Set<String> now) throws IOException {
-        BatchRefUpdate batch = local.getRefDatabase().newBatchUpdate();
-        batch.setAllowNonFastForwards(true);
-        for (String id : now) {
-            if (!before.contains(id)) {
-                batch.addCommand(
-                        new ReceiveCommand(ObjectId.zeroId(), ObjectId.fromString(id), BoundedRepository.KEPT + id));
-            }
-        }
-        for (String id : before) {
-            if (!now.contains(id)) {
-                batch.addCommand(
-                        new ReceiveCommand(ObjectId.fromString(id), ObjectId.zeroId(), BoundedRepository.KEPT + id));
-            }
-        }
-        if (batch.getCommands().isEmpty()) {
-            return;
-        }
-        try (RevWalk walk = new RevWalk(local)) {
-            batch.execute(walk, NullProgressMonitor.INSTANCE);
-        }
-        batch.getCommands().forEach(command -> done(command.getResult()));
-    }
-
-    private static void done(ReceiveCommand.Result result) {
-        switch (result) {
-            case OK -> {
-                // As wished.
-            }
-            case LOCK_FAILURE -> throw new Unavailable("Another process holds the local copy of the repository.");
-            case NOT_ATTEMPTED,
-                    REJECTED_NOCREATE,
-                    REJECTED_NODELETE,
-                    REJECTED_NONFASTFORWARD,
-                    REJECTED_CURRENT_BRANCH,
-                    REJECTED_MISSING_OBJECT,
-                    REJECTED_OTHER_REASON ->
-                throw new Stalled("The local copy of the repository cannot be written (" + result
-                        + "). See that the cache folder is writable and its disk not full; it may be deleted.");
-        }
     }
 }

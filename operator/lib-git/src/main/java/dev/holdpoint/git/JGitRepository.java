@@ -3,7 +3,6 @@ package dev.holdpoint.git;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.PushResult;
@@ -21,41 +20,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.eclipse.jgit.errors.TransportException;
-import org.eclipse.jgit.lib.Constants;
-import org.eclipse.jgit.lib.ObjectId;
-import org.eclipse.jgit.lib.ObjectInserter;
-import org.eclipse.jgit.lib.ObjectReader;
+import org.eclipse.jgit.transport.FilterSpec;
 
 /**
  * The port of a repository on JGit: a bare object database in a folder that may be deleted at any time, and a remote
  * over https or ssh. One folder belongs to one process. Safe for many threads; one of them talks to the remote at a time.
  */
 public final class JGitRepository implements Repository, AutoCloseable {
+    /** A preview commit, its change commit, the base, and the parent that a merge base search reads. */
+    private static final int DEPTH = 4;
+
     private final GitRemote remote;
     private final RefScope scope;
     private final CommitStyle style;
     private final GitTransport gitTransport;
 
-    /** What nobody's guests point at. */
-    private final BoundedRepository own;
-
-    /** All of it, and what is written here. */
+    /** The objects of all refs, and those that are written here. */
     private final QuarantineStore local;
 
     private final TrustedRefs trustedRefs;
     private final UntrustedRefs untrustedRefs;
 
-    private final FetchDepth depth;
-    private final Optional<JGitRepository> ledger;
-
-    /** The commit that the ledger's copy fetched last. */
-    private volatile Optional<String> ledgerAt = Optional.empty();
-
+    private final OlderHistory history;
+    private final Optional<LedgerCopy> ledger;
     private final LocalReading reading;
     private final Repacker repacker;
     private final SingleFlight<Refs> fetches = new SingleFlight<>();
@@ -102,9 +92,10 @@ public final class JGitRepository implements Repository, AutoCloseable {
         this.remote = remote;
         this.scope = scope;
         this.gitTransport = new GitTransport(remote, credentials);
+        BoundedRepository own;
         try {
             Files.createDirectories(folder);
-            this.own = BoundedRepository.in(folder, remote.limits().object());
+            own = BoundedRepository.in(folder, remote.limits().object());
             this.local = new QuarantineStore(
                     folder.resolve("guests"), own, remote.limits().untrustedRefs(), clock);
         } catch (IOException e) {
@@ -112,46 +103,58 @@ public final class JGitRepository implements Repository, AutoCloseable {
         }
         this.breaker = new CircuitBreaker(clock);
         this.repacker = new Repacker(own, clock);
+        RemoteObjects objects = new RemoteObjects(remote, scope, gitTransport, breaker);
+        ShallowCopy shallow = new ShallowCopy(own, FilterSpec.NO_FILTER, DEPTH, 2);
+        // A reader of old ledger commits reads all their files.
+        Optional<Path> partial =
+                scope.equals(LedgerCopy.SCOPE) ? Optional.empty() : Optional.of(folder.resolve("history"));
+        this.history = new OlderHistory(shallow, partial, objects, this::isTrusted);
         // Below the quarantine's folder, which is emptied at each start.
         LargeFiles files = new LargeFiles(
-                folder.resolve("guests"), own, gitTransport, remote.limits().object());
+                folder.resolve("guests"),
+                own,
+                gitTransport,
+                history,
+                remote.limits().object());
         LargeFiles.Search search = (ref, came, mostBytes) -> locally(() -> files.in(ref, came, mostBytes));
-        this.trustedRefs = new TrustedRefs(remote, own, scope, this::fetchTrusted, search);
-        this.untrustedRefs = new UntrustedRefs(remote, local, this::ask, scope, search);
-        this.depth = scope.shallow() ? new FetchDepth.Shallow(own, this::fetch) : FetchDepth.FULL;
+        TrustedRefs.Fetch trusted = (wanted, keepOthers) -> objects.refs(
+                own,
+                scope.shallow() ? shallow.newest() : new FetchDepth.Full(),
+                scope,
+                wanted,
+                keepOthers,
+                Long.MAX_VALUE);
+        UntrustedRefs.Line untrusted = (about, wanted, mostBytes) ->
+                objects.refs(local.current(), new FetchDepth.Full(), about, wanted, true, mostBytes);
+        this.trustedRefs = new TrustedRefs(remote, own, scope, trusted, search);
+        this.untrustedRefs = new UntrustedRefs(remote, local, untrusted, scope, search);
         this.ledger = scope.hasLedgerApart()
-                ? Optional.of(new JGitRepository(
-                        folder.resolve("ledger"),
-                        remote,
-                        new RefScope(List.of(LedgerFolder.BRANCH), List.of(), true),
-                        style,
-                        credentials,
-                        clock))
+                ? Optional.of(new LedgerCopy(new JGitRepository(
+                        folder.resolve("ledger"), remote, LedgerCopy.SCOPE, style, credentials, clock)))
                 : Optional.empty();
-        this.reading = new LocalReading(local::current, remote, depth, trustedRefs::whyMissing);
+        this.reading = new LocalReading(local::current, remote, history, trustedRefs::whyMissing);
+    }
+
+    private boolean isTrusted(String ref, String id) {
+        return trustedRefs.isWanted(ref, id);
+    }
+
+    QuarantineStore store() {
+        return local;
     }
 
     @Override
     public void close() {
-        ledger.ifPresent(JGitRepository::close);
+        ledger.ifPresent(copy -> copy.repository().close());
         gitTransport.close();
         repacker.close();
+        history.close();
         local.close();
-        own.close();
+        local.trusted().close();
     }
 
-    /** Something that is done on local objects. */
-    @FunctionalInterface
-    private interface Locally<T> {
-        T done() throws IOException;
-    }
-
-    private <T> T locally(Locally<T> work) {
-        try {
-            return work.done();
-        } catch (IOException e) {
-            throw LocalReading.unusable(remote, e);
-        }
+    private <T> T locally(Attempt<T> work) {
+        return LocalReading.locally(remote, work);
     }
 
     @Override
@@ -163,26 +166,13 @@ public final class JGitRepository implements Repository, AutoCloseable {
         return locally(() -> {
             Refs listed = trustedRefs.fetch();
             repacker.whenDue();
-            return untrustedRefs.refs(ledger.isPresent() ? withLedger(listed, ledger.get()) : listed);
+            return untrustedRefs.refs(ledger.isPresent() ? ledger.get().follow(listed) : listed);
         });
-    }
-
-    /** Fetches the ledger if it has moved. It may have moved again since it was listed. */
-    private Refs withLedger(Refs listed, JGitRepository copy) throws IOException {
-        Optional<String> tip = listed.at(LedgerFolder.BRANCH);
-        if (tip.isEmpty()
-                || (tip.equals(ledgerAt) && copy.own.getObjectDatabase().has(ObjectId.fromString(tip.get())))) {
-            return listed;
-        }
-        ledgerAt = copy.fetch().at(LedgerFolder.BRANCH);
-        // No untrusted ref is fetched there, so nothing else removes the objects that appends have written.
-        copy.local.allowance();
-        return listed.after(List.of(new RefMove(LedgerFolder.BRANCH, tip, ledgerAt)));
     }
 
     @Override
     public Repository ledger() {
-        return ledger.orElse(this);
+        return ledger.map(LedgerCopy::repository).orElse(this);
     }
 
     @Override
@@ -200,56 +190,15 @@ public final class JGitRepository implements Repository, AutoCloseable {
         return locally(() -> untrustedRefs.holding(seen, where, commit, tip -> contains(tip, commit)));
     }
 
-    private UntrustedRefs.Came fetchTrusted(BiPredicate<String, String> wanted, boolean keepOthers) {
-        return fetchInto(own, scope, wanted, keepOthers, remote.limits().transfer());
-    }
-
-    private UntrustedRefs.Came ask(RefScope about, BiPredicate<String, String> wanted, long mostBytes) {
-        return fetchInto(
-                local.current(),
-                about,
-                wanted,
-                true,
-                Math.min(mostBytes, remote.limits().transfer()));
-    }
-
-    private UntrustedRefs.Came fetchInto(
-            BoundedRepository into, RefScope about, BiPredicate<String, String> wanted, boolean keepOthers, long most) {
-        return locally(() -> gitTransport.talk(into, most, (transport, session) -> {
-            try {
-                boolean shallow = into.equals(own) && scope.shallow();
-                Fetching fetching = new Fetching(transport, into, remote, shallow ? depth : FetchDepth.FULL);
-                return new UntrustedRefs.Came.All(
-                        shallow
-                                ? own.offeringOnlyTips(() -> fetching.fetch(about, wanted, keepOthers))
-                                : fetching.fetch(about, wanted, keepOthers));
-            } catch (TransportException e) {
-                if (TransportFailures.isTooLarge(e)) {
-                    return new UntrustedRefs.Came.TooLarge();
-                }
-                if (TransportFailures.isTooMuch(e)) {
-                    return new UntrustedRefs.Came.TooMany();
-                }
-                throw e;
-            }
-        }));
-    }
-
     @Override
     public PushResult push(List<RefMove> moves) {
         BoundedRepository from = local.current();
-        PushResult result =
-                locally(() -> gitTransport.talk(from, remote.limits().transfer(), (transport, session) -> {
-                    try {
-                        return Pushing.push(transport, from, moves);
-                    } catch (TransportException e) {
-                        Optional<String> why = TransportFailures.readOnly(e, session.lastStatus());
-                        if (why.isPresent()) {
-                            return new PushResult.Denied(moves.getFirst().ref(), why.get());
-                        }
-                        throw e;
-                    }
-                }));
+        PushResult result = locally(() -> history.push(
+                from,
+                () -> gitTransport.talk(
+                        from,
+                        remote.limits().transfer(),
+                        (line, session) -> Pushing.push(line, session, from, moves))));
         // Each server has other words for a race that was lost between its list of refs and the push.
         return result instanceof PushResult.Denied denied ? lostOr(denied, moves) : result;
     }
@@ -306,10 +255,7 @@ public final class JGitRepository implements Repository, AutoCloseable {
 
     @Override
     public Map<String, String> renames(String from, String to) {
-        try (ObjectReader reader = local.current().newObjectReader()) {
-            return locally(() ->
-                    RenameSearch.between(reader, from, to, touched(from, to).keySet()));
-        }
+        return reading.renames(from, to);
     }
 
     @Override
@@ -330,22 +276,6 @@ public final class JGitRepository implements Repository, AutoCloseable {
 
     @Override
     public String write(CommitDraft draft) {
-        return locally(() -> depth.read(() -> insert(draft)));
-    }
-
-    private String insert(CommitDraft draft) throws IOException {
-        try (ObjectInserter inserter = local.current().newObjectInserter();
-                ObjectReader reader = inserter.newReader()) {
-            Optional<ObjectId> root = draft.tree().isPresent()
-                    ? Optional.of(LocalReading.treeOf(reader, draft.tree().get()))
-                    : Optional.empty();
-            ObjectId tree = new TreeEditing(
-                            new TreeReading(reader), commit -> LocalReading.treeOf(reader, commit), inserter)
-                    .edit(root, draft.writes());
-            String commit = inserter.insert(Constants.OBJ_COMMIT, CommitBytes.of(style.applyTo(draft), tree))
-                    .name();
-            inserter.flush();
-            return commit;
-        }
+        return locally(() -> CommitWriting.write(local.current(), history, style.applyTo(draft)));
     }
 }

@@ -6,11 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.eclipse.jgit.errors.TransportException;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.NullProgressMonitor;
 import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectReader;
 import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.revwalk.ObjectWalk;
 import org.eclipse.jgit.revwalk.RevObject;
@@ -32,6 +34,7 @@ final class LargeFiles {
     private final Path folder;
     private final BoundedRepository own;
     private final GitTransport transport;
+    private final OlderHistory history;
     private final long objectLimit;
 
     /** Finds the large files of a ref. */
@@ -46,7 +49,8 @@ final class LargeFiles {
     }
 
     /** @param folder parent of the temporary folders */
-    LargeFiles(Path folder, BoundedRepository own, GitTransport transport, long objectLimit) {
+    LargeFiles(Path folder, BoundedRepository own, GitTransport transport, OlderHistory history, long objectLimit) {
+        this.history = history;
         this.folder = folder;
         this.own = own;
         this.transport = transport;
@@ -69,33 +73,35 @@ final class LargeFiles {
         long from = came instanceof Came.TooLarge ? objectLimit + 1 : Math.min(LARGE, mostBytes);
         Path temporary = Files.createTempDirectory(folder, "search-");
         try (BoundedRepository into = BoundedRepository.over(temporary, own, List.of())) {
-            return transport.talk(into, mostBytes, (line, session) -> {
+            Optional<ObjectId> tip = transport.talk(into, mostBytes, (line, session) -> {
                 try {
-                    return fetchWithout(line, into, ref, from);
+                    return fetchWithout(line, ref, from);
                 } catch (TransportException e) {
                     // The server has no filters, or the small files alone are too much. The ref is refused either way.
-                    return List.of();
+                    return Optional.empty();
                 }
             });
+            return tip.isEmpty()
+                    ? List.of()
+                    : history.readFiles(into::plainReader, reader -> missingBlobs(reader, tip.get()));
         } finally {
             FileUtils.delete(temporary.toFile(), FileUtils.RECURSIVE);
         }
     }
 
-    private List<String> fetchWithout(Transport line, BoundedRepository into, String ref, long from)
-            throws IOException {
+    private static Optional<ObjectId> fetchWithout(Transport line, String ref, long from) throws IOException {
         line.setFilterSpec(FilterSpec.fromFilterLine("blob:limit=" + from));
         try (FetchConnection connection = line.openFetch(RefScope.only(ref).specs())) {
             Ref tip = connection.getRef(ref);
             if (tip == null) {
-                return List.of();
+                return Optional.empty();
             }
             connection.fetch(NullProgressMonitor.INSTANCE, List.of(tip), Set.of(), null);
-            return missingBlobs(into, tip.getObjectId());
+            return Optional.of(tip.getObjectId());
         }
     }
 
-    private List<String> missingBlobs(BoundedRepository in, ObjectId tip) throws IOException {
+    private List<String> missingBlobs(ObjectReader in, ObjectId tip) throws IOException {
         List<String> files = new ArrayList<>();
         try (ObjectWalk walk = new ObjectWalk(in)) {
             walk.setRetainBody(false);
@@ -104,7 +110,10 @@ final class LargeFiles {
                 walk.markUninteresting(walk.parseAny(ObjectId.fromString(known)));
             }
             // The walk yields trees and blobs only after its last commit.
-            walk.forEach(commit -> {});
+            RevObject commit = walk.next();
+            while (commit != null) {
+                commit = walk.next();
+            }
             for (RevObject next = walk.nextObject();
                     next != null && files.size() < MOST_NAMED;
                     next = walk.nextObject()) {

@@ -30,7 +30,7 @@ import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevWalk;
 import org.eclipse.jgit.revwalk.filter.RevFilter;
 
-/** What is read from local objects alone; a reader sees the objects that were here when it began. */
+/** Reads files and history from the local copy. A read that reaches beyond a shallow copy waits for older history. */
 final class LocalReading {
     /** A vote has at most 16,384 bytes; what is longer is cut, and refused for its length. */
     private static final int MAX_TAG = 32_768;
@@ -39,7 +39,7 @@ final class LocalReading {
 
     private final Supplier<BoundedRepository> where;
     private final GitRemote remote;
-    private final FetchDepth depth;
+    private final OlderHistory history;
 
     private final Function<String, Optional<String>> whyMissing;
 
@@ -50,23 +50,29 @@ final class LocalReading {
     LocalReading(
             Supplier<BoundedRepository> where,
             GitRemote remote,
-            FetchDepth depth,
+            OlderHistory history,
             Function<String, Optional<String>> whyMissing) {
-        this.depth = depth;
+        this.history = history;
         this.whyMissing = whyMissing;
         this.where = where;
         this.remote = remote;
     }
 
-    /** Something that is read from local objects. */
-    @FunctionalInterface
-    private interface Reading<T> {
-        T with(ObjectReader reader) throws IOException;
+    private ObjectReader local() {
+        return where.get().getObjectDatabase().newReader();
     }
 
     private <T> T read(Reading<T> reading) {
+        return explained(() -> history.readFiles(this::local, reading));
+    }
+
+    private <T> T readCommits(Reading<T> reading) {
+        return explained(() -> history.readCommits(this::local, reading));
+    }
+
+    private <T> T explained(Attempt<T> attempt) {
         try {
-            return deepening(reading);
+            return attempt.run();
         } catch (MissingObjectException e) {
             throw whyMissing
                     .apply(e.getObjectId().name())
@@ -75,14 +81,6 @@ final class LocalReading {
         } catch (IOException e) {
             throw unusable(remote, e);
         }
-    }
-
-    private <T> T deepening(Reading<T> reading) throws IOException {
-        return depth.read(() -> {
-            try (ObjectReader reader = where.get().getObjectDatabase().newReader()) {
-                return reading.with(reader);
-            }
-        });
     }
 
     List<TreeEntry> tree(String commit, String folder) {
@@ -118,27 +116,49 @@ final class LocalReading {
 
     boolean contains(String commit, String ancestor) {
         return isCommit(commit)
-                && isCommit(ancestor)
-                && read(reader -> {
-                    try (RevWalk walk = new RevWalk(reader)) {
-                        walk.setRetainBody(false);
-                        return walk.isMergedInto(commit(walk, ancestor), commit(walk, commit));
+                && (commit.equals(ancestor) || (isCommit(ancestor) && explained(() -> reaches(commit, ancestor))));
+    }
+
+    private boolean reaches(String commit, String ancestor) throws IOException {
+        try {
+            return history.readCommits(this::local, reader -> {
+                try (RevWalk walk = new RevWalk(reader)) {
+                    walk.setRetainBody(false);
+                    return walk.isMergedInto(commit(walk, ancestor), commit(walk, commit));
+                }
+            });
+        } catch (MissingObjectException e) {
+            // After a forced push, the former head's history cannot be fetched any more. The commit's own history
+            // decides.
+            return history.readCommits(this::local, reader -> {
+                try (RevWalk walk = new RevWalk(reader)) {
+                    walk.setRetainBody(false);
+                    walk.markStart(commit(walk, commit));
+                    RevCommit next = walk.next();
+                    while (next != null && !next.name().equals(ancestor)) {
+                        next = walk.next();
                     }
-                });
+                    return next != null;
+                }
+            });
+        }
     }
 
     List<String> mergeBases(String one, String other) {
         if (!isCommit(one) || !isCommit(other)) {
             return List.of();
         }
-        return read(reader -> {
+        return readCommits(reader -> {
             try (RevWalk walk = new RevWalk(reader)) {
                 walk.setRetainBody(false);
                 walk.setRevFilter(RevFilter.MERGE_BASE);
                 walk.markStart(commit(walk, one));
                 walk.markStart(commit(walk, other));
                 List<String> bases = new ArrayList<>();
-                walk.forEach(base -> bases.add(base.name()));
+                // The walk's iterator would hide a missing commit in an unchecked exception.
+                for (RevCommit base = walk.next(); base != null; base = walk.next()) {
+                    bases.add(base.name());
+                }
                 return bases;
             }
         });
@@ -147,7 +167,7 @@ final class LocalReading {
     /** False for an object that no fetched ref has in its history, and for the id of a tree or a blob. */
     private boolean isCommit(String id) {
         try {
-            return deepening(reader -> {
+            return history.readCommits(this::local, reader -> {
                 try (RevWalk walk = new RevWalk(reader)) {
                     commit(walk, id);
                     return true;
@@ -169,8 +189,13 @@ final class LocalReading {
                 .differences(treeOf(reader, from), treeOf(reader, to), JGitRepository.MAX_TOUCHED));
     }
 
+    Map<String, String> renames(String from, String to) {
+        Set<String> touched = touched(from, to).keySet();
+        return read(reader -> RenameSearch.between(reader, from, to, touched));
+    }
+
     Set<String> emails(String from, String to, Predicate<String> skipped) {
-        return read(reader -> {
+        return readCommits(reader -> {
             Set<String> found = new TreeSet<>();
             try (RevWalk walk = new RevWalk(reader)) {
                 walk.setRetainBody(false);
@@ -189,7 +214,7 @@ final class LocalReading {
     }
 
     byte[] commit(String id) {
-        return read(reader -> raw(reader, ObjectId.fromString(id)));
+        return readCommits(reader -> raw(reader, ObjectId.fromString(id)));
     }
 
     private static byte[] raw(ObjectReader reader, ObjectId commit) throws IOException {
@@ -223,7 +248,15 @@ final class LocalReading {
         });
     }
 
-    static Stalled unusable(GitRemote remote, IOException e) {
+    static <T> T locally(GitRemote remote, Attempt<T> work) {
+        try {
+            return work.run();
+        } catch (IOException e) {
+            throw unusable(remote, e);
+        }
+    }
+
+    private static Stalled unusable(GitRemote remote, IOException e) {
         return new Stalled(
                 "The local copy of " + remote.shown() + " cannot be used: " + Pushing.words(e.getMessage(), "")
                         + ". See that its disk is not full; the cache folder may be deleted.",

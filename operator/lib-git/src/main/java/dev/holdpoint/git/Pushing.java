@@ -4,13 +4,25 @@ import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.eclipse.jgit.errors.MissingObjectException;
+import org.eclipse.jgit.errors.TransportException;
+import org.eclipse.jgit.internal.storage.pack.PackWriter;
+import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.NullProgressMonitor;
 import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectReader;
+import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.storage.pack.PackConfig;
+import org.eclipse.jgit.transport.PushConnection;
 import org.eclipse.jgit.transport.RemoteRefUpdate;
 import org.eclipse.jgit.transport.Transport;
 
@@ -35,24 +47,92 @@ final class Pushing {
         record Unknown(String ref) implements Fate {}
     }
 
-    static PushResult push(Transport transport, Repository local, List<RefMove> moves) throws IOException {
-        transport.setPushAtomic(true);
-        List<RemoteRefUpdate> updates = new ArrayList<>();
-        for (RefMove move : moves) {
-            updates.add(new RemoteRefUpdate(
-                    local,
-                    (String) null,
-                    move.to().map(ObjectId::fromString).orElse(ObjectId.zeroId()),
-                    move.ref(),
-                    // The lease is what protects; a preview is replaced by one that does not descend from it.
-                    true,
-                    null,
-                    move.seen().map(ObjectId::fromString).orElse(ObjectId.zeroId())));
+    /** Files that a push must send are not here. */
+    static final class Incomplete extends MissingObjectException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Set<ObjectId> ids;
+
+        private Incomplete(Set<ObjectId> ids) {
+            super(ids.iterator().next(), Constants.OBJ_BLOB);
+            this.ids = ids;
         }
-        org.eclipse.jgit.transport.PushResult answer = transport.push(NullProgressMonitor.INSTANCE, updates);
-        return judge(updates.stream()
-                .map(update -> fate(update, answer.getMessages()))
+
+        Set<ObjectId> ids() {
+            return ids;
+        }
+    }
+
+    /** @throws MissingObjectException if an object to be sent is not here; no ref has moved then */
+    static PushResult push(Transport transport, TransportSession session, Repository local, List<RefMove> moves)
+            throws IOException {
+        try {
+            return push(transport, local, moves);
+        } catch (TransportException e) {
+            return new PushResult.Denied(
+                    moves.getFirst().ref(),
+                    TransportFailures.readOnly(e, session.lastStatus()).orElseThrow(() -> e));
+        }
+    }
+
+    private static PushResult push(Transport transport, Repository local, List<RefMove> moves) throws IOException {
+        transport.setPushAtomic(true);
+        Map<String, RemoteRefUpdate> updates = new LinkedHashMap<>();
+        PushConnection connection = transport.openPush();
+        try (connection) {
+            for (RefMove move : moves) {
+                ObjectId to = move.to().map(ObjectId::fromString).orElse(ObjectId.zeroId());
+                ObjectId seen = move.seen().map(ObjectId::fromString).orElse(ObjectId.zeroId());
+                ObjectId now = Optional.ofNullable(connection.getRef(move.ref()))
+                        .map(Ref::getObjectId)
+                        .orElse(ObjectId.zeroId());
+                // A second attempt finds the first, also when what should go is gone.
+                if (now.equals(to)) {
+                    continue;
+                }
+                if (!now.equals(seen)) {
+                    return new PushResult.LeaseLost(move.ref());
+                }
+                // Forced: the lease is what protects; a preview is replaced by one that does not descend from it.
+                updates.put(move.ref(), new RemoteRefUpdate(local, (String) null, to, move.ref(), true, null, seen));
+            }
+            if (!updates.isEmpty()) {
+                checkObjects(local, updates.values(), connection.getRefs());
+                connection.push(NullProgressMonitor.INSTANCE, updates);
+            }
+        }
+        return judge(updates.values().stream()
+                .map(update -> fate(update, connection.getMessages()))
                 .toList());
+    }
+
+    /** If JGit misses an object after it has sent the commands, it and the remote wait for each other until the time limit. */
+    private static void checkObjects(Repository local, Collection<RemoteRefUpdate> updates, Collection<Ref> listed)
+            throws IOException {
+        Set<ObjectId> sent = updates.stream()
+                .filter(update -> !update.isDelete())
+                .map(RemoteRefUpdate::getNewObjectId)
+                .collect(Collectors.toSet());
+        Set<ObjectId> there = new HashSet<>();
+        for (Ref ref : listed) {
+            if (local.getObjectDatabase().has(ref.getObjectId())) {
+                there.add(ref.getObjectId());
+            }
+        }
+        Set<ObjectId> missing = new HashSet<>();
+        try (ObjectReader reader = local.newObjectReader();
+                PackWriter pack = new PackWriter(new PackConfig(), reader)) {
+            pack.setUseBitmaps(false);
+            pack.preparePack(NullProgressMonitor.INSTANCE, sent, there);
+            for (ObjectId id : pack.getObjectSet()) {
+                if (!reader.has(id)) {
+                    missing.add(id.copy());
+                }
+            }
+        }
+        if (!missing.isEmpty()) {
+            throw new Incomplete(missing);
+        }
     }
 
     private static PushResult judge(Collection<Fate> fates) {
@@ -79,7 +159,6 @@ final class Pushing {
     private static Fate fate(RemoteRefUpdate update, String messages) {
         String ref = update.getRemoteName();
         return switch (update.getStatus()) {
-            // A second attempt finds the first, also when what should go is gone.
             case OK, UP_TO_DATE, NON_EXISTING -> new Fate.There();
             case REJECTED_REMOTE_CHANGED -> new Fate.Lost(ref);
             case REJECTED_NONFASTFORWARD -> new Fate.Refused(ref, "it takes fast-forwards only");

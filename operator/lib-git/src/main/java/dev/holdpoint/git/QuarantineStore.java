@@ -59,6 +59,11 @@ final class QuarantineStore implements AutoCloseable {
         return current;
     }
 
+    /** The store below, with the objects of trusted refs. */
+    BoundedRepository trusted() {
+        return own;
+    }
+
     /** Most bytes that one conversation may bring now. */
     synchronized long allowance() throws IOException {
         Used used = used();

@@ -43,7 +43,8 @@ public record RefScope(List<String> names, List<String> prefixes, boolean shallo
     public static RefScope ofRole(String baseBranch) {
         return new RefScope(
                 List.of(HEADS + baseBranch, LedgerFolder.BRANCH),
-                List.of(CHANGES, Repository.HELD, Repository.MODULES, AGENTS, TAGS + "holdpoint/"));
+                List.of(CHANGES, Repository.HELD, Repository.MODULES, AGENTS, TAGS + "holdpoint/"),
+                true);
     }
 
     /** What one change needs: the base branch, the ledger, its own branch, its votes, and modules that its stack may list. */

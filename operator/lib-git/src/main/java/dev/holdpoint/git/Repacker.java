@@ -2,9 +2,12 @@ package dev.holdpoint.git;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.eclipse.jgit.api.errors.JGitInternalException;
+import org.eclipse.jgit.errors.MissingObjectException;
 import org.eclipse.jgit.lib.NullProgressMonitor;
 
 /**
@@ -49,7 +52,12 @@ final class Repacker implements AutoCloseable {
             own.autoGC(NullProgressMonitor.INSTANCE);
             trouble = Optional.empty();
         } catch (JGitInternalException e) {
-            trouble = Optional.of(new IOException("Git's objects cannot be tidied up", e));
+            // A fetch that deepens the copy lists commits before they arrive. Nothing was deleted, and the next time
+            // will do.
+            trouble = Stream.iterate((Throwable) e, Objects::nonNull, Throwable::getCause)
+                            .anyMatch(MissingObjectException.class::isInstance)
+                    ? Optional.empty()
+                    : Optional.of(new IOException("Git's objects cannot be tidied up", e));
         } finally {
             ended(trouble);
         }

@@ -73,7 +73,7 @@ final class TrustedRefs {
         return Optional.ofNullable(tooLarge.get(id));
     }
 
-    private boolean isWanted(String name, String id) {
+    boolean isWanted(String name, String id) {
         return !RefScope.isGuest(name) && !scope.isApart(name) && !tooLarge.containsKey(id);
     }
 

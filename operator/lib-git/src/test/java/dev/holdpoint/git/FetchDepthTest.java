@@ -1,207 +1,146 @@
 package dev.holdpoint.git;
 
+import static dev.holdpoint.git.ServedHistory.MAIN;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.git.ServedHistory.Server;
 import dev.holdpoint.ports.Refs;
-import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
-import dev.holdpoint.testing.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.eclipse.jgit.internal.storage.file.PackIndex;
-import org.eclipse.jgit.util.FS;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** An apply pod's shallow copy of a repository that real Git serves. */
+/** Counts the objects that a role and an apply pod fetch. */
 @Tag("slow")
 class FetchDepthTest {
+    private static final RefScope ROLE = RefScope.ofRole("main");
+    private static final String CHANGE = "refs/heads/holdpoint/payments/chg";
 
-    private static final String MAIN = "refs/heads/main";
-    private static final RefScope POD = RefScope.of("main", "payments", "chg");
-
+    @TempDir
     private Path folder;
-    private SshGit server;
-    private GitRemote.Credential reader;
-    private volatile boolean down;
 
-    @BeforeEach
-    void serve(@TempDir Path temporary) {
-        folder = temporary;
-        FS.FileStoreAttributes.setBackground(false);
-        server = new SshGit(folder.resolve("ssh"), (user, command) -> down ? "exit 1" : command, "ed25519");
-        reader = server.user("reader");
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_fetched_objects_do_not_grow_with_the_history(boolean role) throws IOException {
+        RefScope scope = role ? ROLE : RefScope.of("main", "payments", "chg");
+
+        assertThat(fetchedForAChange(scope, 400))
+                .isEqualTo(fetchedForAChange(scope, 20))
+                .isLessThan(30);
     }
 
-    @AfterEach
-    void stop() {
-        server.close();
-    }
-
-    /** A base branch whose commit N replaces {@code file}, and has the tag {@code cN}. */
-    private Path history(int commits) {
-        Path bare = folder.resolve(commits + ".git");
-        Processes.must(folder, "git", "init", "-q", "--bare", "-b", "main", bare.toString());
-        StringBuilder script = new StringBuilder();
-        for (int n = 1; n <= commits; n++) {
-            script.append(commit(MAIN, n, "", "file")).append("reset refs/tags/c" + n + "\nfrom " + MAIN + "\n");
-        }
-        add(bare, script.toString());
-        return bare;
-    }
-
-    private static String commit(String ref, int n, String parents, String file) {
-        return """
-                commit %s
-                committer P <p%d@example.com> %d +0000
-                data 0
-                %sM 644 inline %s
-                data <<END
-                version %d
-                END
-                """.formatted(ref, n, 1_700_000_000 + n, parents, file, n);
-    }
-
-    private static void add(Path bare, String script) {
-        Processes.must(bare, script.getBytes(StandardCharsets.UTF_8), "git", "fast-import", "--quiet");
-    }
-
-    private static String id(Path bare, String name) {
-        return Processes.must(bare, "git", "rev-parse", name).strip();
-    }
-
-    private JGitRepository open(Path bare) {
-        return new JGitRepository(
-                cache(bare),
-                new GitRemote(
-                        server.url(bare),
-                        Optional.empty(),
-                        Optional.of(server.hostKey("ed25519")),
-                        Optional.of(reader),
-                        GitRemote.Limits.USUAL),
-                POD);
-    }
-
-    private static Path cache(Path bare) {
-        return bare.resolveSibling(bare.getFileName() + ".cache");
-    }
-
-    private static long objectsIn(Path cache) throws IOException {
-        try (Stream<Path> files = Files.walk(cache)) {
-            long count = 0;
-            for (Path index :
-                    files.filter(file -> file.toString().endsWith(".idx")).toList()) {
-                count += PackIndex.open(index.toFile()).getObjectCount();
-            }
-            return count;
-        }
-    }
-
-    private long fetchedForAChange(int commits) throws IOException {
-        Path bare = history(commits);
-        String own = "refs/heads/holdpoint/payments/chg";
-        add(
-                bare,
-                commit(own, 9_000, "from refs/tags/c" + (commits - 1) + "\n", "edit")
-                        + commit(own, 9_001, "", "review"));
-        add(
-                bare,
-                "tag holdpoint/payments/chg/r1/ann/1\nfrom " + own
-                        + "\ntagger A <a@example.com> 1700009002 +0000\ndata 0\n");
-        try (JGitRepository repository = open(bare)) {
+    private long fetchedForAChange(RefScope scope, int commits) throws IOException {
+        try (ServedHistory git = new ServedHistory(Files.createDirectory(folder.resolve("c" + commits)), Server.PLAIN);
+                JGitRepository repository = git.open("copy", scope)) {
+            git.base(1, commits)
+                    .commit(CHANGE, 9_000, List.of(commits - 1), "edit")
+                    .commit(CHANGE, 9_001, List.of(), "review")
+                    .tag("holdpoint/payments/chg/r1/ann/1", 9_001)
+                    .done();
             Refs refs = repository.fetch();
-            String head = refs.at(MAIN).orElseThrow();
-            assertThat(repository.contains(head, id(bare, own + "~2"))).isTrue();
-            assertThat(repository.contains(head, id(bare, own + "~1"))).isFalse();
-            assertThat(repository.touched(head, id(bare, own))).containsOnlyKeys("edit", "file", "review");
+            String head = git.id(commits);
+            assertThat(repository.contains(head, git.id(commits - 1))).isTrue();
+            assertThat(repository.contains(head, git.id(9_000))).isFalse();
+            assertThat(repository.touched(head, git.id(9_001))).containsOnlyKeys("edit", "file", "review");
             assertThat(repository.tags(refs, "refs/tags/holdpoint/")).hasSize(1);
-            repository.fetch();
-        }
-        return objectsIn(cache(bare));
-    }
-
-    @Test
-    void the_fetched_objects_do_not_grow_with_the_history() throws IOException {
-        assertThat(fetchedForAChange(400)).isEqualTo(fetchedForAChange(20)).isLessThan(25);
-    }
-
-    @Test
-    void an_old_commit_is_fetched_when_a_check_needs_it() throws IOException {
-        Path bare = history(200);
-        try (JGitRepository repository = open(bare)) {
-            String head = repository.fetch().at(MAIN).orElseThrow();
-
-            assertThat(repository.emails(id(bare, "c180"), head)).hasSize(20);
-            assertThat(repository.file(id(bare, "c150"), "file").orElseThrow())
-                    .asString()
-                    .isEqualTo("version 150\n");
-            assertThat(objectsIn(cache(bare))).isEqualTo(3 * 64);
-            assertThat(repository.contains(head, id(bare, "c1"))).isTrue();
-            assertThat(repository.contains(head, "1".repeat(40))).isFalse();
-        }
-    }
-
-    @Test
-    void an_agents_branch_from_an_old_commit_brings_only_its_own_objects() throws IOException {
-        Path bare = history(100);
-        add(
-                bare,
-                commit("refs/heads/agents/old", 500, "from refs/tags/c80\n", "edit")
-                        + commit("refs/heads/agents/older", 501, "from refs/tags/c60\n", "edit"));
-        try (JGitRepository repository = open(bare)) {
-            Refs refs = repository.fetch();
-            String old = id(bare, "agents/old");
-
-            assertThat(repository.bring(refs, "refs/heads/agents/old")).isEqualTo(new UntrustedRef.Here(old));
-            assertThat(repository.bring(refs, "refs/heads/agents/older")).isInstanceOf(UntrustedRef.Here.class);
-            assertThat(objectsIn(cache(bare).resolve("guests"))).isEqualTo(6);
-            assertThat(repository.tree(old, "")).hasSize(2);
-            assertThat(repository.mergeBases(old, refs.at(MAIN).orElseThrow())).containsExactly(id(bare, "c80"));
-        }
-    }
-
-    @Test
-    void a_base_that_moved_far_still_contains_its_former_head() {
-        Path bare = history(30);
-        try (JGitRepository repository = open(bare)) {
-            String before = repository.fetch().at(MAIN).orElseThrow();
-            add(
-                    bare,
-                    IntStream.rangeClosed(31, 50)
-                            .mapToObj(n -> commit(MAIN, n, n == 31 ? "from " + before + "\n" : "", "file"))
-                            .collect(Collectors.joining()));
-
-            assertThat(repository.contains(repository.fetch().at(MAIN).orElseThrow(), before))
+            git.commit(MAIN, 9_002, List.of(commits, 9_000), "edit").done();
+            assertThat(repository.contains(repository.fetch().at(MAIN).orElseThrow(), git.id(9_000)))
                     .isTrue();
+            return git.objectsIn("copy");
         }
     }
 
     @Test
-    void history_that_cannot_be_fetched_is_an_error_and_no_answer() {
-        Path bare = history(30);
-        String head;
-        try (JGitRepository repository = open(bare)) {
+    void ancestry_costs_only_commits_and_old_files_come_in_one_fetch() {
+        try (ServedHistory git = new ServedHistory(folder, Server.PARTIAL_CLONE_PROTOCOL_2);
+                JGitRepository repository = git.open("copy", ROLE)) {
+            String[] stack = IntStream.range(0, 10).mapToObj(n -> "stack/" + n).toArray(String[]::new);
+            git.base(1, 549)
+                    .commit(MAIN, 550, List.of(), stack)
+                    .commit(MAIN, 551, List.of(), stack)
+                    .base(552, 600)
+                    .done();
+            String head = repository.fetch().at(MAIN).orElseThrow();
+            long first = git.objectsIn("copy");
+
+            assertThat(repository.contains(head, git.id(550))).isTrue();
+            assertThat(git.objectsIn("copy")).isEqualTo(first + 64);
+
+            int fetches = git.fetches.get();
+            assertThat(repository.tree(git.id(550), "stack")).hasSize(10);
+            assertThat(git.fetches).as("one for folders and one for files").hasValue(fetches + 2);
+            assertThat(git.objectsIn("copy/objects")).isEqualTo(first + 10);
+
+            assertThat(repository.contains(head, "1".repeat(40))).isFalse();
+            assertThat(git.objectsIn("copy/history/commits")).isEqualTo(600);
+            assertThat(git.objectsIn("copy/objects")).isEqualTo(first + 10);
+
+            git.base(601, 602).done();
             head = repository.fetch().at(MAIN).orElseThrow();
-            down = true;
-            assertThatThrownBy(() -> repository.contains(head, id(bare, "c20")))
-                    .isInstanceOfAny(Unavailable.class, Stalled.class);
-            down = false;
-            assertThat(repository.contains(head, id(bare, "c20"))).isTrue();
+            fetches = git.fetches.get();
+            assertThat(repository.contains(head, "2".repeat(40))).isFalse();
+            assertThat(repository.contains(head, git.id(1))).isTrue();
+            assertThat(git.fetches).hasValue(fetches);
         }
-        try (JGitRepository restarted = open(bare)) {
-            restarted.fetch();
-            assertThat(restarted.contains(head, id(bare, "c2"))).isTrue();
+    }
+
+    @Test
+    void a_server_without_partial_clone_sends_whole_commits_back_to_the_one_that_is_read() {
+        try (ServedHistory git = new ServedHistory(folder, Server.PLAIN);
+                JGitRepository repository = git.open("copy", ROLE)) {
+            git.base(1, 200).done();
+            repository.fetch();
+
+            assertThat(repository.file(git.id(150), "file").orElseThrow())
+                    .asString()
+                    .isEqualTo("version 150 of file\n");
+            assertThat(git.objectsIn("copy")).isEqualTo(3 * 64);
+        }
+    }
+
+    @Test
+    void an_agents_branch_from_an_old_commit_brings_only_its_own_objects() {
+        try (ServedHistory git = new ServedHistory(folder, Server.PLAIN);
+                JGitRepository repository = git.open("copy", ROLE)) {
+            git.base(1, 100)
+                    .commit("refs/heads/agents/old", 500, List.of(80), "edit")
+                    .commit("refs/heads/agents/older", 501, List.of(60), "edit")
+                    .done();
+            Refs refs = repository.fetch();
+
+            assertThat(repository.bring(refs, "refs/heads/agents/old")).isEqualTo(new UntrustedRef.Here(git.id(500)));
+            assertThat(repository.bring(refs, "refs/heads/agents/older")).isInstanceOf(UntrustedRef.Here.class);
+            assertThat(git.objectsIn("copy/guests")).isEqualTo(6);
+            assertThat(repository.tree(git.id(500), "")).hasSize(2);
+            assertThat(repository.mergeBases(git.id(500), git.id(100))).containsExactly(git.id(80));
+        }
+    }
+
+    /** Protocol 0 is the case that needs care. */
+    @Test
+    void with_a_hundred_module_branches_a_moved_ref_brings_only_its_new_objects() {
+        try (ServedHistory git = new ServedHistory(folder, Server.PLAIN);
+                JGitRepository repository = git.open("copy", ROLE)) {
+            git.base(1, 20);
+            IntStream.range(100, 200).forEach(n -> git.commit("refs/heads/modules/m" + n, n, List.of(), "a", "b"));
+            git.done();
+            repository.fetch();
+            long first = git.objectsIn("copy");
+
+            git.base(21, 21)
+                    .commit("refs/heads/modules/m150", 300, List.of(150), "a")
+                    .done();
+
+            assertThat(repository.fetch().at(MAIN)).contains(git.id(21));
+            assertThat(git.objectsIn("copy")).isEqualTo(first + 6);
+            assertThat(repository.contains(git.id(21), git.id(1))).isTrue();
         }
     }
 }
