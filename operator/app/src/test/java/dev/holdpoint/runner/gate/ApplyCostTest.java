@@ -7,7 +7,6 @@ import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.git.ledger.GitLedgerReader;
-import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.StateStore;
@@ -21,7 +20,6 @@ import dev.holdpoint.review.derive.PlanDerivation;
 import dev.holdpoint.review.engine.EngineFormats;
 import dev.holdpoint.runner.ApplyGate;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,25 +59,12 @@ class ApplyCostTest {
     }
 
     private Ports counted(StateStore states) {
-        Ports ports = shop.with(world.ports().plans(), states);
         Repository repository = ShopAtWork.then(
-                Repository.class, ports.repositories().apply(world.repository()), "fetch", fetches::incrementAndGet);
-        LedgerReader ledger = new GitLedgerReader(repository, world.shop.root());
-        return new Ports(
-                ports.settings(),
-                ports.settingsVerifier(),
-                any -> repository,
-                any -> ledger,
-                ports.plans(),
-                ports.grants(),
-                ports.runs(),
-                ports.stateStore(),
-                ports.rounds(),
-                ports.clock(),
-                ShopWorld.CLOCK,
-                ports.admissionHealth(),
-                ports.secrets(),
-                Optional.empty());
+                Repository.class,
+                world.ports().repositories().apply(world.repository()),
+                "fetch",
+                fetches::incrementAndGet);
+        return shop.pod(repository, new GitLedgerReader(repository, world.shop.root()), states);
     }
 
     @Test

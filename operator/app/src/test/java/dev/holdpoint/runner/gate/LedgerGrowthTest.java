@@ -70,22 +70,7 @@ class LedgerGrowthTest {
                         repository,
                         world.shop.root(),
                         Optional.of(world.shop.key("attestor").key()));
-                Ports ports = shop.with(world.ports().plans(), world.ports().stateStore());
-                Ports pod = new Ports(
-                        ports.settings(),
-                        ports.settingsVerifier(),
-                        any -> repository,
-                        any -> ledger,
-                        ports.plans(),
-                        ports.grants(),
-                        ports.runs(),
-                        ports.stateStore(),
-                        ports.rounds(),
-                        ports.clock(),
-                        ports.steady(),
-                        ports.admissionHealth(),
-                        ports.secrets(),
-                        Optional.empty());
+                Ports pod = shop.pod(repository, ledger, world.ports().stateStore());
 
                 assertThat(shop.open(pod, shop.assignment(), () -> {})).isInstanceOf(ApplyGate.Opening.Go.class);
                 return new Cost(
