@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.gitlab4j.api.models.MergeRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -130,6 +132,35 @@ class GitLabAdapterTest extends OnGitLab {
         assertThat(hosted.status(head)).contains(State.SUCCESS);
         assertThat(jobs(first)).extracting(Job::name, Job::state).contains(tuple("holdpoint", "success"));
         assertThat(jobs(tag)).isEmpty();
+    }
+
+    /** Returns the merge requests that a new operator is told to read. */
+    private Set<Long> afterRestart(String saved) {
+        operator = hosted.forge("operator");
+        assertThat(operator.restoreStatuses(saved)).isTrue();
+        keepStatuses();
+        return operator.activity(Optional.empty()).changed();
+    }
+
+    @Test
+    void after_a_restart_a_merge_request_is_reported_once_if_its_status_is_not_in_its_newest_pipeline() {
+        FakeGitLabPipelines pipelines = hosted.gitlab.pipelines;
+        pipelines.configure(List.of("test"));
+        setStatus(State.PENDING, "Planning");
+        keepStatuses();
+        assertThat(afterRestart(operator.saveStatuses())).isEmpty();
+        String saved = operator.saveStatuses();
+
+        IntConsumer nightly = any -> pipelines.start("0".repeat(40), "0".repeat(40), "main", "schedule");
+        IntStream.range(0, 60).forEach(nightly);
+        assertThat(afterRestart(saved)).isEmpty();
+
+        pipelines.configure(List.of("test"));
+        IntStream.range(0, 60).forEach(nightly);
+        assertThat(afterRestart(saved)).as("from the second page").containsExactly(NUMBER);
+        assertThat(operator.activity(Optional.empty()).changed()).isEmpty();
+        assertThat(operator.restoreStatuses("")).isFalse();
+        assertThat(operator.restoreStatuses("1 2:3")).isFalse();
     }
 
     @Test

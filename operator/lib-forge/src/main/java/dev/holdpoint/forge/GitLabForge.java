@@ -190,8 +190,13 @@ public final class GitLabForge implements Forge {
     }
 
     @Override
-    public boolean remembersStatuses() {
-        return true;
+    public String saveStatuses() {
+        return statuses.save();
+    }
+
+    @Override
+    public boolean restoreStatuses(String saved) {
+        return statuses.restore(saved);
     }
 
     @Override
@@ -300,6 +305,6 @@ public final class GitLabForge implements Forge {
 
     @Override
     public Activity activity(Optional<Instant> since) {
-        return activity.since(since);
+        return statuses.addLost(activity.since(since));
     }
 }

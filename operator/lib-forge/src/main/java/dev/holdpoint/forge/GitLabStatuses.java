@@ -6,11 +6,13 @@ import static dev.holdpoint.forge.JsonFields.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.forge.GitLabEarlierStatuses.Place;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Lagging;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Sets Holdpoint's commit status. On GitLab a status is a job, and counts only in the pipeline that the merge request shows. That
@@ -35,12 +39,19 @@ final class GitLabStatuses {
     /** A merge request shows a push or a new pipeline a moment after it happened. */
     private static final int TRIES = 3;
 
+    private static final int PAGE_SIZE = 50;
+    private static final int MAX_PAGES = 20;
+
     private final GitLabProject project;
     private final RestClient api;
     private final GitLabPipelines pipelines;
     private final Clock clock;
     private final Map<String, Wanted> byCommit = new HashMap<>();
+    private final GitLabEarlierStatuses earlier = new GitLabEarlierStatuses();
     private Instant nextFollow = Instant.MIN;
+
+    /** The newest pipeline that {@link #follow} has listed, or 0. */
+    private long listed;
 
     /** The status that a commit should show. */
     private static final class Wanted {
@@ -83,16 +94,15 @@ final class GitLabStatuses {
     synchronized void follow() {
         Instant now = clock.instant();
         byCommit.values().removeIf(wanted -> wanted.until.isBefore(now));
-        if (byCommit.isEmpty() || now.isBefore(nextFollow)) {
+        if ((byCommit.isEmpty() && earlier.isEmpty()) || now.isBefore(nextFollow)) {
             return;
         }
         nextFollow = now.plus(FOLLOW_INTERVAL);
-        RestClient.Response newest = api.get(project.path() + "/pipelines?order_by=id&sort=desc&per_page=50", 403);
+        List<JsonNode> newest = newPipelines();
         Map.copyOf(byCommit).forEach((commit, wanted) -> {
-            for (JsonNode pipeline : newest.ok() ? newest.rows() : List.<JsonNode>of()) {
-                boolean concerned = text(pipeline, "/sha").equals(commit)
-                        || pipeline.path("ref").asText().startsWith("refs/merge-requests/" + wanted.mergeRequest + "/");
-                if (concerned && number(pipeline, "/id") > wanted.newestPipeline) {
+            for (JsonNode pipeline : newest) {
+                if (GitLabEarlierStatuses.concerns(pipeline, wanted.mergeRequest, commit)
+                        && number(pipeline, "/id") > wanted.newestPipeline) {
                     wanted.newestPipeline = number(pipeline, "/id");
                     wanted.tries = TRIES;
                 }
@@ -102,6 +112,53 @@ final class GitLabStatuses {
                 place(commit, wanted);
             }
         });
+    }
+
+    /** The newest pipelines. After a restart, all that were started since the last list. */
+    private List<JsonNode> newPipelines() {
+        String path = project.path() + "/pipelines?order_by=id&sort=desc&per_page=" + PAGE_SIZE;
+        List<JsonNode> rows = new ArrayList<>();
+        Optional<String> page = Optional.of(path);
+        for (int count = 0; page.isPresent() && count < MAX_PAGES; count++) {
+            RestClient.Response response = api.get(page.get(), 403);
+            if (!response.ok()) {
+                return rows;
+            }
+            rows.addAll(response.rows());
+            page = response.nextPage(path)
+                    .filter(any -> !earlier.isEmpty() && rows.stream().allMatch(it -> number(it, "/id") > listed));
+        }
+        earlier.see(rows, page.isEmpty());
+        rows.forEach(it -> listed = Math.max(listed, number(it, "/id")));
+        return rows;
+    }
+
+    /** See {@link Forge#saveStatuses}. The first word is the newest listed pipeline. */
+    synchronized String save() {
+        Map<Long, Place> current = new HashMap<>();
+        byCommit.forEach((commit, wanted) -> {
+            if (wanted.mergeRequest > 0) {
+                current.put(
+                        wanted.mergeRequest, wanted.tries > 0 ? Place.LOST : Place.of(commit, wanted.newestPipeline));
+            }
+        });
+        return Stream.concat(Stream.of(Long.toString(listed)), earlier.saveWith(current))
+                .collect(Collectors.joining(" "));
+    }
+
+    synchronized boolean restore(String saved) {
+        List<String> words = List.of(saved.split(" ", -1));
+        if (!words.getFirst().matches("[0-9]{1,18}") || !earlier.restore(words.subList(1, words.size()))) {
+            return false;
+        }
+        listed = Long.parseLong(words.getFirst());
+        byCommit.values().forEach(wanted -> earlier.forget(wanted.mergeRequest));
+        return true;
+    }
+
+    /** Adds the merge requests whose status only the caller can set again. */
+    synchronized Forge.Activity addLost(Forge.Activity activity) {
+        return new Forge.Activity(earlier.addLost(activity.changed()), activity.cursor());
     }
 
     private void place(String commit, Wanted wanted) {
@@ -140,6 +197,7 @@ final class GitLabStatuses {
         }
         if (request.isPresent()) {
             wanted.mergeRequest = number(request.get(), "/iid");
+            earlier.forget(wanted.mergeRequest);
             byCommit.values().removeIf(other -> other != wanted && other.mergeRequest == wanted.mergeRequest);
             wanted.tries = placed >= wanted.newestPipeline ? 0 : wanted.tries;
             wanted.newestPipeline = Math.max(placed, wanted.newestPipeline);

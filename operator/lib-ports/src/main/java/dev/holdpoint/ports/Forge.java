@@ -105,9 +105,18 @@ public interface Forge {
     /** Sets statuses again where the forge no longer shows them, or could not show them yet. Call it with each poll. */
     default void keepStatuses() {}
 
-    /** Whether {@link #keepStatuses} knows only the statuses that this process has set, so that a restart must set them all again. */
-    default boolean remembersStatuses() {
-        return false;
+    /** Where the statuses are that {@link #keepStatuses} follows, as a short text for {@link #restoreStatuses}. Sends no request. */
+    default String saveStatuses() {
+        return "";
+    }
+
+    /**
+     * Follows the statuses from before a restart. If one must be set again, {@link #activity} reports its pull request.
+     *
+     * @return false if the text cannot be read; the caller must then set all statuses again
+     */
+    default boolean restoreStatuses(String saved) {
+        return true;
     }
 
     /** Whether polls count against a rate limit that is nearly used up. Sends no request. */

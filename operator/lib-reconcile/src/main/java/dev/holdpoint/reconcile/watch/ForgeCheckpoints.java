@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -37,9 +38,18 @@ public final class ForgeCheckpoints {
      *
      * @param changes by UID, see {@link SettledPulls}
      * @param subscribers by key, the digest of what each knew
+     * @param statuses see {@link Forge#saveStatuses}; absent from the checkpoints of earlier releases
      */
     record Checkpoint(
-            String cursor, Map<String, String> changes, Map<String, String> subscribers, Set<Long> unfinished) {}
+            String cursor,
+            Map<String, String> changes,
+            Map<String, String> subscribers,
+            Set<Long> unfinished,
+            String statuses) {
+        Checkpoint with(String saved) {
+            return new Checkpoint(cursor, changes, subscribers, unfinished, saved);
+        }
+    }
 
     record Saved(long epochSecond, Checkpoint checkpoint) {}
 
@@ -49,11 +59,13 @@ public final class ForgeCheckpoints {
         this.clock = clock;
     }
 
+    /** Also gives the forge its statuses back. */
     Optional<Checkpoint> read(Forge forge) {
         try {
             return lease().map(it -> it.getMetadata().getAnnotations())
                     .map(all -> all.get(key(forge)))
-                    .flatMap(this::valid);
+                    .flatMap(this::valid)
+                    .filter(it -> forge.restoreStatuses(it.statuses()));
         } catch (KubernetesClientException e) {
             LOG.warn("lease={} not read, so all open pull requests are read again: {}", name, e.getMessage());
             return Optional.empty();
@@ -108,7 +120,8 @@ public final class ForgeCheckpoints {
                             Instant.parse(read.cursor()).toString(),
                             Map.copyOf(read.changes()),
                             Map.copyOf(read.subscribers()),
-                            Set.copyOf(read.unfinished())))
+                            Set.copyOf(read.unfinished()),
+                            Objects.requireNonNullElse(read.statuses(), "")))
                     .filter(any -> Instant.ofEpochSecond(saved.epochSecond())
                             .plus(VALID_FOR)
                             .isAfter(clock.instant()));

@@ -3,10 +3,13 @@ package dev.holdpoint.reconcile.watch;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints.Checkpoint;
+import dev.holdpoint.reconcile.watch.WatchedChanges.Watched;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +18,9 @@ import java.util.function.Predicate;
 /** The state of polling one forge. {@link ForgePoller} holds this object's lock while it reads or changes the settled changes. */
 final class ForgeFeed {
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
+
+    /** A forge may not report every update, so at this interval one change is read again: the one unread for longest. */
+    private static final Duration REREAD_INTERVAL = Duration.ofMinutes(1);
 
     /** An unchanged checkpoint is stored again, so that it does not expire. */
     private static final Duration RENEW_EVERY = Duration.ofHours(1);
@@ -25,7 +31,6 @@ final class ForgeFeed {
     final SettledPulls settled = new SettledPulls();
     volatile Optional<Instant> cursor = Optional.empty();
     volatile Optional<Instant> failingSince = Optional.empty();
-    Instant nextReread = Instant.MIN;
 
     /** Until then, a change without an update counts as unchanged. */
     volatile Instant trustedUntil = Instant.MIN;
@@ -38,6 +43,7 @@ final class ForgeFeed {
 
     private final Set<Long> missed = new HashSet<>();
     private final Instant started;
+    private Instant nextReread = Instant.MIN;
     private Instant nextSave;
     private Instant nextRenewal = Instant.MIN;
     private Optional<Checkpoint> saved = Optional.empty();
@@ -93,6 +99,28 @@ final class ForgeFeed {
                 : Optional.empty();
     }
 
+    Optional<Watched> dueForReread(List<Watched> changes, Instant now) {
+        if (now.isBefore(nextReread)) {
+            return Optional.empty();
+        }
+        nextReread = now.plus(REREAD_INTERVAL);
+        return changes.stream()
+                .filter(one -> !one.updated && one.read.isBefore(now.minus(RequeueIntervals.IDLE)))
+                .min(Comparator.comparing(one -> one.read));
+    }
+
+    /** A change that is not settled may end without any activity on the forge, and its pull request is examined again then. */
+    Checkpoint checkpoint(List<Watched> changes, Map<String, ForgePoller.Progress> subscribers) {
+        Set<Long> unfinished = new HashSet<>();
+        changes.stream().filter(one -> !settled.has(one.uid())).forEach(one -> unfinished.addAll(one.numbers));
+        Map<String, String> states = new HashMap<>();
+        subscribers.forEach((key, progress) -> {
+            states.put(key, ForgeCheckpoints.digest(progress.state()));
+            unfinished.addAll(progress.pending());
+        });
+        return new Checkpoint(cursor.orElseThrow().toString(), settled.saved(), states, unfinished, "");
+    }
+
     boolean isSaveDue(Instant now) {
         return !now.isBefore(nextSave);
     }
@@ -100,7 +128,7 @@ final class ForgeFeed {
     /** A moving cursor alone is not worth a write: an older one only lists more activity. */
     void save(Checkpoint next, Instant now, Predicate<Checkpoint> write) {
         nextSave = now.plus(SAVE_EVERY);
-        Checkpoint content = new Checkpoint("", next.changes(), next.subscribers(), next.unfinished());
+        Checkpoint content = new Checkpoint("", next.changes(), next.subscribers(), next.unfinished(), next.statuses());
         if ((!saved.equals(Optional.of(content)) || !now.isBefore(nextRenewal)) && write.test(next)) {
             saved = Optional.of(content);
             nextRenewal = now.plus(RENEW_EVERY);

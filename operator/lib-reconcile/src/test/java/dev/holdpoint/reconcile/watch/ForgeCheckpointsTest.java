@@ -6,6 +6,7 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.testing.KubeServer;
 import dev.holdpoint.testing.MovingClock;
 import java.lang.reflect.Proxy;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,7 @@ class ForgeCheckpointsTest {
     private final InfrastructureChange first = change("first");
     private final InfrastructureChange second = change("second");
     private volatile Supplier<Set<Long>> activity = Set::of;
-    private volatile boolean remembersStatuses;
+    private volatile String readableStatuses = "saved";
     private Instant stoppedAt;
 
     private final Forge forge = (Forge) Proxy.newProxyInstance(
@@ -41,7 +43,8 @@ class ForgeCheckpointsTest {
                     cursors.add(arguments[0]);
                     yield new Forge.Activity(activity.get(), clock.instant());
                 }
-                case "remembersStatuses" -> remembersStatuses;
+                case "saveStatuses" -> "saved";
+                case "restoreStatuses" -> arguments[0].equals(readableStatuses);
                 case "equals" -> arguments[0] instanceof Forge;
                 case "hashCode" -> 1;
                 default -> "forge.example";
@@ -147,20 +150,46 @@ class ForgeCheckpointsTest {
     }
 
     @Test
-    void nothing_resumes_after_a_day_from_a_damaged_checkpoint_or_where_statuses_must_be_set_again() {
-        remembersStatuses = true;
+    void a_resumed_change_comes_up_for_a_reread_however_often_it_is_reconciled() {
+        ForgePoller poller = start();
+        for (int minute = 0; minute <= RequeueIntervals.IDLE.toMinutes(); minute++) {
+            assertThat(poller.resume(first, forge, "round 1")).isTrue();
+            assertThat(woken).isEmpty();
+            clock.pass(Duration.ofMinutes(1));
+            poller.run();
+        }
+
+        assertThat(woken).containsExactly("first");
+        assertThat(poller.resume(first, forge, "round 1")).isFalse();
+    }
+
+    @Test
+    void a_checkpoint_of_a_release_that_saved_no_statuses_resumes() {
+        editCheckpoint(text -> text.replace(",\"statuses\":\"saved\"", ""));
+        readableStatuses = "";
+
+        assertThat(start().resume(first, forge, "round 1")).isTrue();
+    }
+
+    @Test
+    void nothing_resumes_after_a_day_or_from_a_damaged_checkpoint() {
+        readableStatuses = "others";
         assertThat(start().resume(first, forge, "round 1")).isFalse();
-        remembersStatuses = false;
+        readableStatuses = "saved";
         clock.pass(Duration.ofDays(1));
         assertThat(start().resume(first, forge, "round 1")).isFalse();
 
+        editCheckpoint(text -> "{}");
+        assertThat(start().resume(first, forge, "round 1")).isFalse();
+    }
+
+    private void editCheckpoint(UnaryOperator<String> edit) {
         var lease = kube.client()
                 .leases()
                 .inNamespace("holdpoint-system")
                 .withName("holdpoint-operator-forges")
                 .get();
-        lease.getMetadata().getAnnotations().replaceAll((key, text) -> "{}");
+        lease.getMetadata().getAnnotations().replaceAll((key, text) -> edit.apply(text));
         kube.client().resource(lease).update();
-        assertThat(start().resume(first, forge, "round 1")).isFalse();
     }
 }
