@@ -115,7 +115,11 @@ public final class ModuleServer implements AutoCloseable {
         serve(
                 "/v1/modules/" + module + "/versions",
                 ("{\"modules\": [{\"versions\": " + all + "}]}").getBytes(StandardCharsets.UTF_8));
-        answer("/v1/modules/" + module + "/" + version + "/download", 204, "X-Terraform-Get", source);
+        answer(
+                "/v1/modules/" + module + "/" + version.replaceFirst("^v", "") + "/download",
+                204,
+                "X-Terraform-Get",
+                source);
     }
 
     public void serve(String path, byte[] body) {

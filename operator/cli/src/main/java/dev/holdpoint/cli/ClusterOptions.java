@@ -2,12 +2,7 @@ package dev.holdpoint.cli;
 
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.kubernetes.storage.StateClient;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +12,6 @@ import picocli.CommandLine.Option;
 /** Selects the cluster as kubectl does. */
 public final class ClusterOptions {
     private static final Pattern STACK = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?");
-
-    /** The client's default of ten retries keeps a user waiting for 20 seconds when the cluster is unreachable. */
-    private static final int RETRIES = 3;
 
     @Option(names = "--kubeconfig", paramLabel = "FILE", description = "default: $KUBECONFIG or ~/.kube/config")
     private Path kubeconfig;
@@ -33,12 +25,17 @@ public final class ClusterOptions {
 
     /** A client for the selected cluster, which the caller closes. */
     public KubernetesClient client() {
-        Config config = config();
-        config.setRequestRetryBackoffLimit(RETRIES);
-        return new KubernetesClientBuilder()
-                .withConfig(config)
-                .withHttpClientFactory(new JdkHttpClientFactory())
-                .build();
+        Kubeconfig selected = read();
+        if (selected.context().isEmpty() && (kubeconfig != null || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
+            throw new UserError(
+                    Exit.BAD_INPUT, "no cluster is selected; set KUBECONFIG, or pass --kubeconfig or --context");
+        }
+        return selected.client();
+    }
+
+    /** The same for a command that also works without a kubeconfig; the client then has no context. */
+    public KubernetesClient clientOrUnconfigured() {
+        return kubeconfig == null ? read().client() : client();
     }
 
     /** The options that were given, each after a space, for a printed {@code holdpoint} or {@code kubectl} command. */
@@ -59,31 +56,13 @@ public final class ClusterOptions {
         return flags;
     }
 
-    private Config config() {
-        if (kubeconfig != null && !Files.isReadable(kubeconfig)) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read the kubeconfig " + kubeconfig);
-        }
-        Config config;
-        try {
-            config = kubeconfig == null
-                    ? Config.autoConfigure(context)
-                    : Config.fromKubeconfig(context, kubeconfig.toFile());
-        } catch (KubernetesClientException | IllegalArgumentException e) {
-            // A parser's message could quote a token.
-            throw new UserError(Exit.BAD_INPUT, "the kubeconfig is not valid; check it with `kubectl config view`");
-        }
-        String selected = config.getCurrentContext() == null
-                ? null
-                : config.getCurrentContext().getName();
+    private Kubeconfig read() {
+        Kubeconfig selected = Kubeconfig.read(kubeconfig, context);
         // The client falls back to the current context, which may be another cluster.
-        if (context != null && !context.equals(selected)) {
+        if (context != null && selected.context().filter(context::equals).isEmpty()) {
             throw new UserError(Exit.BAD_INPUT, "the kubeconfig has no context " + context);
         }
-        if (selected == null && (kubeconfig != null || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "no cluster is selected; set KUBECONFIG, or pass --kubeconfig or --context");
-        }
-        return config;
+        return selected;
     }
 
     /** The StackState of a stack that the user named. */

@@ -56,7 +56,8 @@ final class ModuleRegistry {
 
     /** The source of a version, from the JSON answer or from {@code X-Terraform-Get}. */
     String source(String version) {
-        URI download = module.resolve(version + "/download");
+        // The engines drop the v of a listed version, so a registry may serve only that path.
+        URI download = module.resolve(VersionRange.bare(version) + "/download");
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         Downloader.Answer answer = http.get(download, body, MAX_ANSWER)
                 .orElseThrow(() -> hosts.failure(download, HttpURLConnection.HTTP_NOT_FOUND));

@@ -15,9 +15,14 @@ record LogSettings(Level level, LogFormat format) {
 
     /** Libraries that are too noisy at INFO. simplelogger.properties has the same list for the CLI, with the reasons. */
     private static final Map<String, Integer> QUIET = Map.of(
-            "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils", Level.ERROR.toInt(),
-            "org.apache.sshd", OFF,
-            "org.eclipse.jetty", Level.WARN.toInt());
+            "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils",
+            Level.ERROR.toInt(),
+            "io.fabric8.kubernetes.client.internal.KubeConfigUtils",
+            OFF,
+            "org.apache.sshd",
+            OFF,
+            "org.eclipse.jetty",
+            Level.WARN.toInt());
 
     static LogSettings of(Map<String, String> environment) {
         return new LogSettings(

@@ -1,5 +1,6 @@
 package dev.holdpoint.aws.copies;
 
+import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Stalled;
 import java.nio.file.Path;
 import java.util.Map;
@@ -50,9 +51,25 @@ public final class BucketLogin {
             return new BucketLogin(ContainerCredentialsProvider.builder().build());
         }
         if (environment.containsKey("AWS_PROFILE")) {
-            return new BucketLogin(ProfileCredentialsProvider.create(environment.get("AWS_PROFILE")));
+            return profile(environment.get("AWS_PROFILE"));
         }
         throw new Stalled(otherwise);
+    }
+
+    /** The SDK reports an expired SSO session or a broken profile with several unrelated exceptions. */
+    private static BucketLogin profile(String name) {
+        AwsCredentialsProvider profile = ProfileCredentialsProvider.create(name);
+        return new BucketLogin(() -> {
+            try {
+                return profile.resolveCredentials();
+            } catch (RuntimeException e) {
+                throw new Stalled(
+                        "cannot sign in with the AWS profile " + Excerpt.of(name, 64) + " ("
+                                + Excerpt.of(String.valueOf(e.getMessage()), 200)
+                                + "); run `aws sso login` if it uses SSO, and check it with `aws sts get-caller-identity`",
+                        e);
+            }
+        });
     }
 
     AwsCredentialsProvider provider() {

@@ -29,6 +29,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /** The {@link CopyStore} in an S3-compatible bucket. It makes no request that deletes an object or changes a lock. */
 public final class S3CopyStore implements CopyStore, AutoCloseable {
     private static final String DOCS = " (docs/operate/disaster-recovery.md)";
+    private static final String IF_ENCRYPTED = " if the bucket has a KMS key";
     private static final int NOT_FOUND = 404;
     private static final Set<String> RETRIED =
             Set.of("RequestTimeout", "BadDigest", "IncompleteBody", "OperationAborted");
@@ -66,7 +67,7 @@ public final class S3CopyStore implements CopyStore, AutoCloseable {
     @Override
     public String put(String key, byte[] bytes, Instant lockedUntil) {
         String version = request(
-                "s3:PutObject and s3:PutObjectRetention",
+                "s3:PutObject and s3:PutObjectRetention, and kms:GenerateDataKey" + IF_ENCRYPTED,
                 () -> s3.putObject(
                                 it -> it.bucket(bucket)
                                         .key(prefix + key)
@@ -113,7 +114,7 @@ public final class S3CopyStore implements CopyStore, AutoCloseable {
     @Override
     public Optional<InputStream> open(String key, String version) {
         return request(
-                "s3:GetObjectVersion",
+                "s3:GetObjectVersion, and kms:Decrypt" + IF_ENCRYPTED,
                 () -> unlessMissing(() ->
                         s3.getObject(it -> it.bucket(bucket).key(prefix + key).versionId(version))));
     }
@@ -153,6 +154,9 @@ public final class S3CopyStore implements CopyStore, AutoCloseable {
     private static String remedy(AwsServiceException e, String permission) {
         if (!(e instanceof S3Exception)) {
             return "check the trust policy of the AWS role";
+        }
+        if (code(e).startsWith("KMS.")) {
+            return "check that the bucket's KMS key exists and is enabled";
         }
         return switch (code(e)) {
             case "NoSuchBucket" -> "create the bucket with object lock, or correct spec.stateCopies.bucket";

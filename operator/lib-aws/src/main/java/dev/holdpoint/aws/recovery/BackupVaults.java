@@ -48,7 +48,7 @@ record BackupVaults(AwsCalls aws, DataResource resource, String role) {
             return RecoveryPoint.State.UNUSABLE;
         }
         return switch (String.valueOf(point.statusAsString())) {
-            case "COMPLETED" -> RecoveryPoint.State.AVAILABLE;
+            case "COMPLETED", "AVAILABLE" -> RecoveryPoint.State.AVAILABLE;
             case "CREATING" -> RecoveryPoint.State.IN_PROGRESS;
             default -> RecoveryPoint.State.UNUSABLE;
         };

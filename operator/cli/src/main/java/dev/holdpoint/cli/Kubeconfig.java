@@ -1,0 +1,104 @@
+package dev.holdpoint.cli;
+
+import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.ExecConfig;
+import io.fabric8.kubernetes.api.model.NamedAuthInfo;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** One context of the user's kubeconfig files. Reading it starts no login plugin. */
+final class Kubeconfig {
+    /** The client's default of ten retries keeps a user waiting for 20 seconds when the cluster is unreachable. */
+    private static final int RETRIES = 3;
+
+    private final Config config;
+    private final Optional<ExecConfig> plugin;
+
+    private Kubeconfig(Config config, Optional<ExecConfig> plugin) {
+        this.config = config;
+        this.plugin = plugin;
+    }
+
+    /**
+     * @param file null for {@code $KUBECONFIG}, {@code ~/.kube/config} or a pod's service account
+     * @param context null for the current one
+     */
+    static Kubeconfig read(Path file, String context) {
+        if (file != null && !Files.isReadable(file)) {
+            throw new UserError(Exit.BAD_INPUT, "cannot read the kubeconfig " + file);
+        }
+        List<File> files = file != null
+                ? List.of(file.toFile())
+                : Config.getKubeconfigFilenames().stream()
+                        .map(File::new)
+                        .filter(it -> it.isFile() && it.canRead() && it.length() > 0)
+                        .toList();
+        try {
+            if (files.isEmpty()) {
+                return new Kubeconfig(Config.autoConfigure(context), Optional.empty());
+            }
+            Kubeconfig merged = merge(files, context);
+            if (file == null) {
+                Config.configFromSysPropsOrEnvVars(merged.config);
+            }
+            return merged;
+        } catch (KubernetesClientException | IllegalArgumentException e) {
+            // A parser's message could quote a token.
+            throw new UserError(Exit.BAD_INPUT, "the kubeconfig is not valid; check it with `kubectl config view`");
+        }
+    }
+
+    /** Takes the plugins out first. The client would parse a plugin's stderr too, and log the token when that fails. */
+    private static Kubeconfig merge(List<File> files, String context) {
+        var parsed =
+                files.stream().map(KubeConfigUtils::parseConfig).toArray(io.fabric8.kubernetes.api.model.Config[]::new);
+        Map<String, Optional<ExecConfig>> plugins = new HashMap<>();
+        for (var one : parsed) {
+            for (NamedAuthInfo named : Objects.requireNonNullElse(one.getUsers(), List.<NamedAuthInfo>of())) {
+                AuthInfo user = named.getUser();
+                if (user != null) {
+                    plugins.putIfAbsent(named.getName(), Optional.ofNullable(user.getExec()));
+                    user.setExec(null);
+                }
+            }
+        }
+        Config config = Config.empty();
+        KubeConfigUtils.merge(config, context, parsed);
+        return new Kubeconfig(
+                config,
+                Optional.ofNullable(config.getCurrentContext())
+                        .flatMap(it -> plugins.getOrDefault(it.getContext().getUser(), Optional.empty())));
+    }
+
+    /** The name of the selected context. */
+    Optional<String> context() {
+        return Optional.ofNullable(config.getCurrentContext()).map(it -> it.getName());
+    }
+
+    /** Signs in, and returns a client that the caller closes. */
+    KubernetesClient client() {
+        config.setRequestRetryBackoffLimit(RETRIES);
+        Optional<LoginPlugin> login = plugin.map(exec -> LoginPlugin.signIn(exec, config));
+        return new KubernetesClientBuilder()
+                .withConfig(config)
+                .withHttpClientFactory(new JdkHttpClientFactory())
+                .withHttpClientBuilderConsumer(http -> {
+                    login.ifPresent(it -> http.addOrReplaceInterceptor(TokenRefreshInterceptor.NAME, it));
+                    http.addOrReplaceInterceptor("rejected-login", new RejectedLogin(config));
+                })
+                .build();
+    }
+}
