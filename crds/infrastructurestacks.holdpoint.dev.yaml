@@ -479,6 +479,14 @@ spec:
                     description: "PEM certificates to trust for these hosts, in addition to the public authorities."
                     maxLength: 65536
                     type: string
+                  credentials:
+                    description: "Tokens for private registries and mirrors that this stack may use. As in moduleDownloads, each NAME stands for the keys NAME.modules-prefix and NAME.modules-token in the Secrets operator-git and attestor-git."
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                   hosts:
                     description: "Hosts that downloads may contact by HTTPS, redirects included: HOST, HOST:PORT or *.DOMAIN. The hosts of registry, mirror and releaseMirror need no entry."
                     items:
@@ -496,6 +504,10 @@ spec:
                     description: URL of a provider registry to ask in place of the engine's default registry.
                     maxLength: 512
                     pattern: "^https://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~/-]*)?$"
+                    type: string
+                  releaseKeys:
+                    description: "ASCII-armored OpenPGP public keys, one of which must have signed each release of the engine and Terragrunt. They replace the publishers' keys. Without them, a releaseMirror's signatures are not checked."
+                    maxLength: 32768
                     type: string
                   releaseMirror:
                     description: "URL to ask for releases of the engine and Terragrunt in place of https://releases.hashicorp.com and https://github.com, with the same paths."

@@ -300,8 +300,9 @@
                   </excludes>
                 </filter>
                 <!--
-                  Only what EndpointKey needs to encode a certificate. The security provider and its service file stay
-                  out, so that other libraries keep using the JDK's cryptography; so do the multi-release classes.
+                  Only what EndpointKey needs to encode a certificate, and SigningKeys to verify a signature. The
+                  security provider and its service file stay out, so that other libraries keep using the JDK's
+                  cryptography; so do the multi-release classes. SigningKeysTest runs with this selection.
                 -->
                 <filter>
                   <artifact>org.bouncycastle:*</artifact>
@@ -318,7 +319,20 @@
                     <include>org/bouncycastle/cms/*</include>
                     <include>org/bouncycastle/operator/*</include>
                     <include>org/bouncycastle/operator/jcajce/*</include>
+                    <include>org/bouncycastle/bcpg/**</include>
+                    <include>org/bouncycastle/crypto/**</include>
+                    <include>org/bouncycastle/math/**</include>
+                    <include>org/bouncycastle/openpgp/*</include>
+                    <include>org/bouncycastle/openpgp/bc/*</include>
+                    <include>org/bouncycastle/openpgp/operator/*</include>
+                    <include>org/bouncycastle/openpgp/operator/bc/*</include>
+                    <include>org/bouncycastle/pqc/asn1/*</include>
+                    <include>org/bouncycastle/pqc/crypto/xwing/*</include>
                   </includes>
+                  <!-- The SSH client offers ML-KEM as soon as it finds this class, and the rest of ML-KEM is not included. -->
+                  <excludes>
+                    <exclude>org/bouncycastle/crypto/params/MLKEMParameters.class</exclude>
+                  </excludes>
                 </filter>
               </filters>
             </configuration>

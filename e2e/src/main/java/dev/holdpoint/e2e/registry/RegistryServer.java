@@ -10,6 +10,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -19,6 +21,8 @@ public final class RegistryServer implements AutoCloseable {
     private final Path root;
     private final HttpsServer server;
     private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final List<String> signedIn = new CopyOnWriteArrayList<>();
+    private final Map<String, String> tokens = new ConcurrentHashMap<>();
 
     public RegistryServer(RegistrySite site, InetSocketAddress address, KeyAndCertificate identity) throws IOException {
         this.root = site.folder().toAbsolutePath().normalize();
@@ -51,10 +55,29 @@ public final class RegistryServer implements AutoCloseable {
         return List.copyOf(requests);
     }
 
+    /** Those of the requests that had an {@code Authorization} header. */
+    public List<String> signedIn() {
+        return List.copyOf(signedIn);
+    }
+
+    /** Paths that start so need this bearer token. */
+    public void protect(String start, String token) {
+        tokens.put(start, token);
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String path = exchange.getRequestURI().getPath();
             requests.add(path);
+            String login = exchange.getRequestHeaders().getFirst("Authorization");
+            if (login != null) {
+                signedIn.add(path);
+            }
+            if (tokens.entrySet().stream()
+                    .anyMatch(it -> path.startsWith(it.getKey()) && !("Bearer " + it.getValue()).equals(login))) {
+                exchange.sendResponseHeaders(HttpURLConnection.HTTP_UNAUTHORIZED, -1);
+                return;
+            }
             Path file = root.resolve(path.substring(1)).normalize();
             Path redirect = Path.of(file + RegistrySite.REDIRECT);
             Path source = Path.of(file + RegistrySite.MODULE_SOURCE);

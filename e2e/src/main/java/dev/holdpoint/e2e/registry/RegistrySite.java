@@ -11,18 +11,20 @@ import dev.holdpoint.e2e.cluster.TextFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.LocalDateTime;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The files of a provider registry. Like the public ones, it links to release assets that redirect. It lists no signing
- * keys, which OpenTofu accepts of its default registry.
+ * The files of a provider registry. Like the public ones, it links to release assets that redirect, and lists
+ * the key that signed their checksums.
  *
  * @see <a href="https://opentofu.org/docs/internals/provider-registry-protocol/">the protocol</a>
  */
@@ -43,20 +45,23 @@ public record RegistrySite(Path folder) {
      * @param unpacked folder with the provider's program
      */
     public void publish(String source, String version, Path unpacked) {
-        if (Files.exists(download(source, version))) {
+        Optional<String> earlier = TextFile.readIfThere(download(source, version));
+        // A machine's cache may have a version that an earlier build published without a signature.
+        if (earlier.filter(it -> it.contains("ascii_armor")).isPresent()) {
             return;
         }
         try {
             String name = zip(source, version).getFileName().toString();
             String sums = name.replace(ProviderPackage.platform() + ".zip", "SHA256SUMS");
             String release = "releases/" + source + "/";
-            pack(unpacked, zip(source, version));
+            if (earlier.isEmpty()) {
+                pack(unpacked, zip(source, version));
+                list(source, version);
+            }
             String shasum = Digest.of(zip(source, version));
             write(".well-known/terraform.json", SERVICES);
             write(release + name + REDIRECT, "/assets/" + source + "/" + name);
-            write(release + sums, shasum + "  " + name + "\n");
-            write(release + sums + ".sig", "");
-            list(source, version);
+            writeSigned(release + sums, ".sig", shasum + "  " + name + "\n");
             ObjectNode answer = platform(JSON.createObjectNode())
                     .put("filename", name)
                     .put("download_url", "/" + release + name)
@@ -64,7 +69,11 @@ public record RegistrySite(Path folder) {
                     .put("shasums_signature_url", "/" + release + sums + ".sig")
                     .put("shasum", shasum);
             answer.putArray("protocols").add("5.0");
-            answer.putObject("signing_keys").putArray("gpg_public_keys");
+            answer.putObject("signing_keys")
+                    .putArray("gpg_public_keys")
+                    .addObject()
+                    .put("key_id", SiteKey.PUBLISHER.fingerprint().substring(24))
+                    .put("ascii_armor", SiteKey.PUBLISHER.armored());
             write(folder.relativize(download(source, version)).toString(), answer.toString());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot publish " + source + " in " + folder, e);
@@ -98,8 +107,9 @@ public record RegistrySite(Path folder) {
             FileTree.delete(unpacked);
         }
         write(release + asset + REDIRECT, "/assets/" + release + asset);
-        write(
+        writeSigned(
                 release + (bare ? "" : prefix) + "SHA256SUMS",
+                program == ProgramLock.Program.TERRAFORM ? ".sig" : ".gpgsig",
                 "0".repeat(64) + "  " + prefix + "windows_386.zip\n" + Digest.of(file) + "  " + asset + "\n");
         return file;
     }
@@ -144,6 +154,11 @@ public record RegistrySite(Path folder) {
     public void write(String path, String text) throws IOException {
         Files.createDirectories(folder.resolve(path).getParent());
         Files.writeString(folder.resolve(path), text);
+    }
+
+    private void writeSigned(String path, String ending, String text) throws IOException {
+        write(path, text);
+        Files.write(folder.resolve(path + ending), SiteKey.PUBLISHER.sign(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private void list(String source, String version) throws IOException {

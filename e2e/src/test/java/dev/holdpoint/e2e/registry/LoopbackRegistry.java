@@ -1,5 +1,8 @@
 package dev.holdpoint.e2e.registry;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.e2e.cluster.Authority;
 import java.io.IOException;
@@ -32,6 +35,36 @@ final class LoopbackRegistry implements AutoCloseable {
         Path unpacked = Files.createTempDirectory(folder, "package");
         Files.writeString(unpacked.resolve("terraform-provider-" + source.split("/", 2)[1]), program);
         site.publish(source, version, unpacked);
+    }
+
+    /** How a published version is signed. */
+    enum Signing {
+        SIGNED,
+        NO_KEYS,
+        SECOND_KEY,
+        UNKNOWN_KEY,
+        OTHER_FILE,
+        NO_SIGNATURE
+    }
+
+    void resign(String source, String version, Signing how) throws IOException {
+        Path file = site.download(source, version);
+        ObjectNode answer = (ObjectNode) new ObjectMapper().readTree(file.toFile());
+        Path signature = site.folder()
+                .resolve(answer.get("shasums_signature_url").asText().substring(1));
+        ArrayNode keys = answer.withArray("/signing_keys/gpg_public_keys");
+        SiteKey other = new SiteKey("Another publisher");
+        switch (how) {
+            case SIGNED -> {}
+            // As OpenTofu's registry writes it.
+            case NO_KEYS -> answer.putObject("signing_keys").putNull("gpg_public_keys");
+            case SECOND_KEY ->
+                keys.insertObject(0).put("ascii_armor", other.armored().replace("\n", "\r\n"));
+            case UNKNOWN_KEY -> keys.removeAll().addObject().put("ascii_armor", other.armored());
+            case OTHER_FILE -> Files.write(signature, SiteKey.PUBLISHER.sign(new byte[1]));
+            case NO_SIGNATURE -> Files.delete(signature);
+        }
+        Files.writeString(file, answer.toString());
     }
 
     /** Host and port. */

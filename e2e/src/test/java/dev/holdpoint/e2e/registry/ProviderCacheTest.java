@@ -59,7 +59,7 @@ final class ProviderCacheTest {
                 new DownloadingCache.Limits(MIB, 2 * MIB),
                 () -> now);
         server = new CacheServer(0, downloads);
-        cache = new CacheClient(server.port());
+        cache = new CacheClient(server.port(), names -> List.of());
     }
 
     @AfterEach

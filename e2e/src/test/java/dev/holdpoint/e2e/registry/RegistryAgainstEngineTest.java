@@ -1,6 +1,7 @@
 package dev.holdpoint.e2e.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.EngineSpec;
@@ -16,6 +17,8 @@ import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.registry.LoopbackRegistry.Signing;
+import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.providercache.DownloadingCache;
 import dev.holdpoint.providercache.PackageStore;
 import dev.holdpoint.review.derive.ProviderResolver;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** OpenTofu and Holdpoint ask the same registry, and must choose the same version and compute the same hash. */
@@ -122,6 +126,38 @@ final class RegistryAgainstEngineTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "SIGNED, registry.opentofu.org, true",
+        "SIGNED, registry.terraform.io, true",
+        "NO_KEYS, registry.opentofu.org, true",
+        "NO_KEYS, registry.terraform.io, false",
+        "SECOND_KEY, registry.opentofu.org, true",
+        "UNKNOWN_KEY, registry.opentofu.org, false",
+        "OTHER_FILE, registry.opentofu.org, false",
+        "NO_SIGNATURE, registry.opentofu.org, false"
+    })
+    void a_signature_is_accepted_if_the_engine_accepts_it(Signing signing, String host, boolean accepted)
+            throws IOException {
+        registry.resign(SOURCE, "2.0.0", signing);
+        require("2.0.0");
+        Files.writeString(
+                work.resolve("main.tf"),
+                Files.readString(work.resolve("main.tf")).replace("Acme/", host + "/acme/"));
+        Files.writeString(
+                folder.resolve("tofurc"),
+                Files.readString(folder.resolve("tofurc")).replace("registry.opentofu.org", host));
+        stack.providers.getFirst().source = host + "/" + SOURCE;
+
+        if (accepted) {
+            assertThat(resolved().version()).isEqualTo("2.0.0");
+            tofu("init", "-no-color");
+        } else {
+            assertThatThrownBy(this::resolved).isInstanceOf(Stalled.class).hasMessageContaining("ask the publisher");
+            assertThatThrownBy(() -> tofu("init", "-no-color")).hasMessageContaining("signature");
+        }
+    }
+
     private void require(String constraint) throws IOException {
         Files.writeString(work.resolve("main.tf"), """
                 terraform {
@@ -135,7 +171,7 @@ final class RegistryAgainstEngineTest {
     private ProviderLock.Entry resolved() throws IOException {
         PackageStore store = new PackageStore(folder.resolve("cache"), 1 << 20, Clock.systemUTC());
         try (DownloadingCache cache = new DownloadingCache(store, DownloadingCache.Limits.USUAL, Clock.systemUTC())) {
-            return new ProviderResolver("shop", stack, cache)
+            return new ProviderResolver("shop", stack, cache, List::of)
                     .resolve(tree(), Optional.empty())
                     .entries()
                     .getFirst();

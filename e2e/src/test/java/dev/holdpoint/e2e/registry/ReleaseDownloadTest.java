@@ -57,7 +57,7 @@ final class ReleaseDownloadTest {
         downloads = new DownloadingCache(
                 new PackageStore(folder.resolve("cache"), 1 << 20, clock), DownloadingCache.Limits.USUAL, clock);
         server = new CacheServer(0, downloads);
-        cache = new CacheClient(server.port());
+        cache = new CacheClient(server.port(), names -> List.of());
     }
 
     @AfterEach

@@ -36,4 +36,16 @@ public final class ProviderDownloads {
     @Size(max = 65536)
     @JsonPropertyDescription("PEM certificates to trust for these hosts, in addition to the public authorities.")
     public String caBundle;
+
+    @Size(max = 32768)
+    @JsonPropertyDescription(
+            "ASCII-armored OpenPGP public keys, one of which must have signed each release of the engine and Terragrunt."
+                    + " They replace the publishers' keys. Without them, a releaseMirror's signatures are not checked.")
+    public String releaseKeys;
+
+    @Size(max = 16)
+    @JsonPropertyDescription(
+            "Tokens for private registries and mirrors that this stack may use. As in moduleDownloads, each NAME stands for"
+                    + " the keys NAME.modules-prefix and NAME.modules-token in the Secrets operator-git and attestor-git.")
+    public List<@Size(max = 63) String> credentials;
 }

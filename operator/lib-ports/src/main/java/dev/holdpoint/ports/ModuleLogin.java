@@ -1,7 +1,7 @@
 package dev.holdpoint.ports;
 
 /**
- * A credential for private modules. Never prints the token.
+ * A credential for private modules, registries and mirrors. Never prints the token.
  *
  * @param prefix the token is sent only to URLs below this one
  * @param user for Git; a registry takes the token alone
@@ -21,6 +21,6 @@ public record ModuleLogin(String prefix, String user, String token) {
 
     @Override
     public String toString() {
-        return "login for modules at " + prefix;
+        return "login for downloads at " + prefix;
     }
 }

@@ -21,13 +21,16 @@ public interface ProviderCache {
     List<String> versions(ProviderDownloads from, String address);
 
     /**
-     * Downloads and verifies a package unless it is cached.
+     * Downloads a package unless it is cached, and verifies its checksum and the publisher's signature on that.
      *
      * @param address of a provider, or the file name of an engine or of Terragrunt, whose package is its binary alone
      * @return empty if that version is not published for this platform
      * @throws NotYet after a few seconds, while the download continues
      */
     Optional<Hashes> fetch(ProviderDownloads from, String address, String version);
+
+    /** The same without the signature, for a caller that compares the result with a hash that it trusts. */
+    Optional<Hashes> fetchPinned(ProviderDownloads from, String address, String version);
 
     /** Names the packages that a stack used last, so that its next pods can copy them while they wait. */
     void used(String stack, List<String> h1s);

@@ -55,13 +55,17 @@ final class AllowedHosts {
                     "the download leads to an address that is not https://HOST/PATH",
                     "correct the registry or" + " mirror, or name another in `" + field + "` and sign the stack again");
         }
-        String host = host(url);
-        if (allowed.stream()
-                .noneMatch(one -> one.startsWith("*.") ? host.endsWith(one.substring(1)) : host.equals(one))) {
+        if (!allows(url)) {
             throw refusal.apply(
-                    "the download needs the host " + host + ", which the stack does not allow",
+                    "the download needs the host " + host(url) + ", which the stack does not allow",
                     "add it to" + " `" + field + ".hosts` and sign the stack again");
         }
+    }
+
+    boolean allows(URI url) {
+        String host = host(url);
+        return allowed.stream()
+                .anyMatch(one -> one.startsWith("*.") ? host.endsWith(one.substring(1)) : host.equals(one));
     }
 
     /** The host as {@code hosts} writes it: with its port unless that is 443. */

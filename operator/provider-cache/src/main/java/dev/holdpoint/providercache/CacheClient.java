@@ -1,6 +1,7 @@
 package dev.holdpoint.providercache;
 
 import dev.holdpoint.api.ProviderDownloads;
+import dev.holdpoint.ports.ModuleLogin;
 import dev.holdpoint.ports.NotYet;
 import dev.holdpoint.ports.ProviderCache;
 import dev.holdpoint.ports.Stalled;
@@ -14,6 +15,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A role's side of the {@link CacheServer} in its pod. */
 public final class CacheClient implements ProviderCache {
@@ -21,25 +23,42 @@ public final class CacheClient implements ProviderCache {
     private static final Duration ANSWER = Duration.ofSeconds(90);
 
     private final int port;
+    private final Function<List<String>, List<ModuleLogin>> logins;
 
-    public CacheClient(int port) {
+    /** @param logins reads the credentials that a stack names, for each call; the server has no Secret of its own */
+    public CacheClient(int port, Function<List<String>, List<ModuleLogin>> logins) {
+        this.logins = logins;
         this.port = port;
     }
 
     @Override
     public List<String> versions(ProviderDownloads from, String address) {
-        return List.of(call(CacheServer.VERSIONS, new Request(from, address, null, null, null), String[].class));
+        return List.of(call(CacheServer.VERSIONS, request(from, address, null), String[].class));
     }
 
     @Override
     public Optional<Hashes> fetch(ProviderDownloads from, String address, String version) {
-        return Optional.ofNullable(
-                call(CacheServer.FETCH, new Request(from, address, version, null, null), Hashes.class));
+        return Optional.ofNullable(call(CacheServer.FETCH, request(from, address, version), Hashes.class));
+    }
+
+    @Override
+    public Optional<Hashes> fetchPinned(ProviderDownloads from, String address, String version) {
+        return Optional.ofNullable(call(CacheServer.FETCH_PINNED, request(from, address, version), Hashes.class));
+    }
+
+    private Request request(ProviderDownloads from, String address, String version) {
+        return new Request(
+                from,
+                from.credentials == null ? List.of() : logins.apply(from.credentials),
+                address,
+                version,
+                null,
+                null);
     }
 
     @Override
     public void used(String stack, List<String> h1s) {
-        call(CacheServer.USED, new Request(null, null, null, stack, h1s), Object.class);
+        call(CacheServer.USED, new Request(null, null, null, null, stack, h1s), Object.class);
     }
 
     private <T> T call(String path, Request request, Class<T> type) {

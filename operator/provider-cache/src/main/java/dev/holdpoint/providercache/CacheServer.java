@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdpoint.api.ProviderDownloads;
+import dev.holdpoint.ports.ModuleLogin;
 import dev.holdpoint.ports.NotYet;
-import dev.holdpoint.ports.ProviderCache;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
@@ -18,13 +18,14 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Offers a {@link ProviderCache} on loopback, so that only the role in the same pod can start a download. */
+/** Offers a {@link DownloadingCache} on loopback, so that only the role in the same pod can start a download. */
 public final class CacheServer implements AutoCloseable {
     /** The port in a role's pod. */
     public static final int PORT = 8445;
 
     static final String VERSIONS = "/versions";
     static final String FETCH = "/fetch";
+    static final String FETCH_PINNED = "/pinned";
     static final String USED = "/used";
     static final ObjectMapper JSON = new ObjectMapper();
 
@@ -33,13 +34,26 @@ public final class CacheServer implements AutoCloseable {
     private final HttpServer server;
 
     /** The arguments of any method; those of other methods are null. */
-    record Request(ProviderDownloads from, String address, String version, String stack, List<String> h1s) {}
+    record Request(
+            ProviderDownloads from,
+            List<ModuleLogin> logins,
+            String address,
+            String version,
+            String stack,
+            List<String> h1s) {}
 
-    public CacheServer(int port, ProviderCache cache) throws IOException {
+    public CacheServer(int port, DownloadingCache cache) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        offer(VERSIONS, it -> cache.versions(it.from(), it.address()));
-        offer(FETCH, it -> cache.fetch(it.from(), it.address(), it.version()).orElse(null));
+        offer(VERSIONS, it -> cache.versions(it.from(), it.logins(), it.address()));
+        offer(
+                FETCH,
+                it -> cache.fetch(it.from(), it.logins(), it.address(), it.version(), false)
+                        .orElse(null));
+        offer(
+                FETCH_PINNED,
+                it -> cache.fetch(it.from(), it.logins(), it.address(), it.version(), true)
+                        .orElse(null));
         offer(USED, it -> {
             cache.used(it.stack(), it.h1s());
             return null;

@@ -3,7 +3,7 @@ package dev.holdpoint.providercache;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.ProviderDownloads;
-import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.ModuleLogin;
 import dev.holdpoint.ports.Unavailable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,6 +12,8 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.HttpsURLConnection;
@@ -35,19 +37,24 @@ final class Downloader {
 
     private final Policy policy;
 
-    /** How one kind of download differs from that of providers. */
+    /** The credentials and errors of one kind of download. */
     interface Policy {
-        /** The value of the {@code Authorization} header, asked for each URL of a chain of redirects. */
-        default Optional<String> authorization(URI url) {
-            return Optional.empty();
-        }
+        /**
+         * The value of the {@code Authorization} header, asked for each URL of a chain of redirects.
+         *
+         * @param redirected false for the first of them
+         */
+        Optional<String> authorization(URI url, boolean redirected);
 
-        default RuntimeException unexpected(URI url, int status) {
-            return new Unavailable(AllowedHosts.host(url) + " answered with HTTP " + status);
-        }
+        RuntimeException unexpected(URI url, int status, boolean redirected);
 
-        default RuntimeException tooLarge(String problem) {
-            return new Stalled(problem + "; use a provider image instead");
+        RuntimeException tooLarge(String problem);
+
+        /** The login with the longest prefix that covers a URL. */
+        static Optional<ModuleLogin> narrowest(List<ModuleLogin> logins, URI url) {
+            return logins.stream()
+                    .filter(login -> login.covers(url.toString()))
+                    .max(Comparator.comparingInt(login -> login.prefix().length()));
         }
     }
 
@@ -57,8 +64,11 @@ final class Downloader {
      */
     record Answer(URI url, Optional<String> source) {}
 
-    Downloader(ProviderDownloads settings) {
-        this(new AllowedHosts(settings), Authorities.with(settings.caBundle, "providerDownloads"), new Policy() {});
+    Downloader(ProviderDownloads settings, List<ModuleLogin> logins) {
+        this(
+                new AllowedHosts(settings),
+                Authorities.with(settings.caBundle, "providerDownloads"),
+                new ProviderPolicy(logins));
     }
 
     Downloader(AllowedHosts hosts, SSLSocketFactory tls, Policy policy) {
@@ -110,7 +120,7 @@ final class Downloader {
         URI url = start;
         for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
             hosts.check(url);
-            HttpsURLConnection connection = open(url);
+            HttpsURLConnection connection = open(url, redirects > 0);
             try {
                 int status = connection.getResponseCode();
                 String location = connection.getHeaderField("Location");
@@ -122,7 +132,7 @@ final class Downloader {
                 } else if (status == HttpURLConnection.HTTP_NOT_FOUND) {
                     return Optional.empty();
                 } else if (!REDIRECTS.contains(status) || location == null) {
-                    throw policy.unexpected(url, status);
+                    throw policy.unexpected(url, status, redirects > 0);
                 }
                 url = resolve(url, location);
             } catch (IOException e) {
@@ -134,7 +144,7 @@ final class Downloader {
         throw new Unavailable(AllowedHosts.host(start) + " redirects more than " + MAX_REDIRECTS + " times");
     }
 
-    private HttpsURLConnection open(URI url) {
+    private HttpsURLConnection open(URI url, boolean redirected) {
         try {
             HttpsURLConnection connection = (HttpsURLConnection) url.toURL().openConnection();
             connection.setSSLSocketFactory(tls);
@@ -143,7 +153,8 @@ final class Downloader {
             connection.setReadTimeout((int) SILENCE.toMillis());
             connection.setRequestProperty("Accept", "*/*");
             connection.setRequestProperty("User-Agent", "holdpoint");
-            policy.authorization(url).ifPresent(value -> connection.setRequestProperty("Authorization", value));
+            policy.authorization(url, redirected)
+                    .ifPresent(value -> connection.setRequestProperty("Authorization", value));
             return connection;
         } catch (IOException e) {
             throw failed(url, e);

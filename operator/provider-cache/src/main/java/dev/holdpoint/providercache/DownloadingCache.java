@@ -3,6 +3,7 @@ package dev.holdpoint.providercache;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.core.plan.ProgramLock;
 import dev.holdpoint.core.scan.VersionRange;
+import dev.holdpoint.ports.ModuleLogin;
 import dev.holdpoint.ports.NotYet;
 import dev.holdpoint.ports.PackageHash;
 import dev.holdpoint.ports.ProviderCache;
@@ -24,12 +25,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Downloads each package once, in the background. Results are kept per download settings, so one stack's registry never
- * decides what another stack runs.
+ * decides what another stack runs, and a stack without a credential gets nothing that needed one.
  */
 public final class DownloadingCache implements ProviderCache, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DownloadingCache.class);
@@ -39,6 +41,7 @@ public final class DownloadingCache implements ProviderCache, AutoCloseable {
     private final PackageStore store;
     private final Limits limits;
     private final InstantSource clock;
+    private final Function<ProgramLock.Program, ReleaseSite> sites;
     private final ExecutorService downloads = Executors.newFixedThreadPool(Limits.AT_ONCE);
     private final Map<Key, Future<Optional<Hashes>>> packages = new ConcurrentHashMap<>();
     private final Map<Key, Versions> versions = new ConcurrentHashMap<>();
@@ -57,16 +60,35 @@ public final class DownloadingCache implements ProviderCache, AutoCloseable {
             String mirror,
             String releaseMirror,
             String caBundle,
+            String releaseKeys,
+            List<String> credentials,
             String address,
-            String version) {
-        Key(ProviderDownloads from, String address, String version) {
-            this(from.hosts, from.registry, from.mirror, from.releaseMirror, from.caBundle, address, version);
+            String version,
+            boolean pinned) {
+        Key(ProviderDownloads from, String address, String version, boolean pinned) {
+            this(
+                    from.hosts,
+                    from.registry,
+                    from.mirror,
+                    from.releaseMirror,
+                    from.caBundle,
+                    from.releaseKeys,
+                    from.credentials,
+                    address,
+                    version,
+                    pinned);
         }
     }
 
     private record Versions(List<String> all, Instant until) {}
 
     public DownloadingCache(PackageStore store, Limits limits, InstantSource clock) {
+        this(store, limits, clock, ReleaseSite::of);
+    }
+
+    public DownloadingCache(
+            PackageStore store, Limits limits, InstantSource clock, Function<ProgramLock.Program, ReleaseSite> sites) {
+        this.sites = sites;
         this.store = store;
         this.limits = limits;
         this.clock = clock;
@@ -74,11 +96,16 @@ public final class DownloadingCache implements ProviderCache, AutoCloseable {
 
     @Override
     public List<String> versions(ProviderDownloads from, String address) {
+        return versions(from, List.of(), address);
+    }
+
+    /** @param logins those that {@code from.credentials} names */
+    List<String> versions(ProviderDownloads from, List<ModuleLogin> logins, String address) {
         versions.values().removeIf(known -> known.until().isBefore(clock.instant()));
-        Key key = new Key(from, address, "");
+        Key key = new Key(from, address, "", false);
         Versions known = versions.get(key);
         if (known == null) {
-            List<String> all = source(from, new Downloader(from)).versions(address).stream()
+            List<String> all = source(from, new Downloader(from, logins)).versions(address).stream()
                     .filter(VersionRange::isExact)
                     .toList();
             known = new Versions(all, clock.instant().plus(VERSIONS_KEPT));
@@ -89,9 +116,20 @@ public final class DownloadingCache implements ProviderCache, AutoCloseable {
 
     @Override
     public Optional<Hashes> fetch(ProviderDownloads from, String address, String version) {
-        Key key = new Key(from, address, version);
+        return fetch(from, List.of(), address, version, false);
+    }
+
+    @Override
+    public Optional<Hashes> fetchPinned(ProviderDownloads from, String address, String version) {
+        return fetch(from, List.of(), address, version, true);
+    }
+
+    /** @param logins those that {@code from.credentials} names; they are kept only while the download runs */
+    Optional<Hashes> fetch(
+            ProviderDownloads from, List<ModuleLogin> logins, String address, String version, boolean pinned) {
+        Key key = new Key(from, address, version, pinned);
         Future<Optional<Hashes>> download =
-                packages.computeIfAbsent(key, it -> downloads.submit(() -> download(from, address, version)));
+                packages.computeIfAbsent(key, it -> downloads.submit(() -> download(from, logins, key)));
         try {
             Optional<Hashes> hashes = download.get(WAIT.toMillis(), TimeUnit.MILLISECONDS);
             if (hashes.flatMap(it -> store.use(PackageHash.folderName(it.h1()))).isPresent()) {
@@ -99,7 +137,7 @@ public final class DownloadingCache implements ProviderCache, AutoCloseable {
             }
             packages.remove(key, download);
             // Either it is not published, or it was evicted.
-            return hashes.isEmpty() ? hashes : fetch(from, address, version);
+            return hashes.isEmpty() ? hashes : fetch(from, logins, address, version, pinned);
         } catch (TimeoutException e) {
             throw new NotYet("downloading " + address + " " + version);
         } catch (ExecutionException e) {
@@ -113,13 +151,13 @@ public final class DownloadingCache implements ProviderCache, AutoCloseable {
         }
     }
 
-    private Optional<Hashes> download(ProviderDownloads from, String address, String version) throws IOException {
-        Downloader downloader = new Downloader(from);
-        Optional<ReleaseSource> release =
-                ProgramLock.Program.named(address).map(program -> new ReleaseSource(from, program, version));
+    private Optional<Hashes> download(ProviderDownloads from, List<ModuleLogin> logins, Key key) throws IOException {
+        Downloader downloader = new Downloader(from, logins);
+        Optional<ReleaseSource> release = ProgramLock.Program.named(key.address())
+                .map(program -> new ReleaseSource(from, sites.apply(program), program, key.version()));
         Optional<PackageSource.Location> location = release.isPresent()
-                ? release.get().locate(downloader)
-                : source(from, downloader).locate(address, version);
+                ? release.get().locate(downloader, key.pinned())
+                : source(from, downloader).locate(key.address(), key.version(), key.pinned());
         if (location.isEmpty()) {
             return Optional.empty();
         }
@@ -136,7 +174,13 @@ public final class DownloadingCache implements ProviderCache, AutoCloseable {
                     .orElseThrow(() -> new Unavailable(
                             "the package from " + host + " does not match its published checksum and was discarded"));
             store.add(PackageHash.folderName(hashes.h1()), work.resolve("files"));
-            LOG.info("provider={} version={} downloaded from={} h1={}", address, version, host, hashes.h1());
+            LOG.info(
+                    "provider={} version={} downloaded from={} h1={} signature={}",
+                    key.address(),
+                    key.version(),
+                    host,
+                    hashes.h1(),
+                    location.get().signature());
             return Optional.of(hashes);
         } finally {
             Folders.delete(work);

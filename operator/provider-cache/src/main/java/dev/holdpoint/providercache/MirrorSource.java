@@ -31,7 +31,7 @@ final class MirrorSource implements PackageSource {
     }
 
     @Override
-    public Optional<Location> locate(String address, String version) {
+    public Optional<Location> locate(String address, String version, boolean pinned) {
         return document(address, version).flatMap(answer -> {
             JsonNode archive = answer.json().path("archives").path(ProviderCache.PLATFORM);
             if (archive.isMissingNode()) {
@@ -39,8 +39,11 @@ final class MirrorSource implements PackageSource {
             }
             URI zip = answer.link(archive, "url");
             return publisher.isPresent()
-                    ? publisher.get().locate(address, version).map(it -> new Location(zip, it.hashes()))
-                    : Optional.of(new Location(zip, hashes(archive)));
+                    ? publisher
+                            .get()
+                            .locate(address, version, pinned)
+                            .map(it -> new Location(zip, it.hashes(), it.signature()))
+                    : Optional.of(new Location(zip, hashes(archive), "unchecked (a mirror without a registry)"));
         });
     }
 

@@ -13,7 +13,6 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -68,20 +67,18 @@ final class ModuleHosts {
     }
 
     private Optional<ModuleLogin> login(URI url) {
-        return logins.stream()
-                .filter(login -> login.covers(url.toString()))
-                .max(Comparator.comparingInt(login -> login.prefix().length()));
+        return Downloader.Policy.narrowest(logins, url);
     }
 
     private Downloader downloader(Function<ModuleLogin, String> header) {
         return new Downloader(allowed, tls, new Downloader.Policy() {
             @Override
-            public Optional<String> authorization(URI url) {
+            public Optional<String> authorization(URI url, boolean redirected) {
                 return login(url).map(header);
             }
 
             @Override
-            public RuntimeException unexpected(URI url, int status) {
+            public RuntimeException unexpected(URI url, int status, boolean redirected) {
                 return failure(url, status);
             }
 

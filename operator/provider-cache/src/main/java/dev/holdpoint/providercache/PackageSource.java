@@ -9,9 +9,19 @@ interface PackageSource {
     /** Empty if the provider is unknown. */
     List<String> versions(String address);
 
-    /** Empty if that version has no package for this platform. */
-    Optional<Location> locate(String address, String version);
+    /** The signature of a package whose caller has a trusted hash. */
+    String PINNED = "unchecked (pinned by its hash)";
 
-    /** @param hashes as lock files write them; the package must have one of them */
-    record Location(URI zip, List<String> hashes) {}
+    /**
+     * Empty if that version has no package for this platform.
+     *
+     * @param pinned skips the signature
+     */
+    Optional<Location> locate(String address, String version, boolean pinned);
+
+    /**
+     * @param hashes as lock files write them; the package must have one of them
+     * @param signature for the log: the fingerprint of the key that signed the hashes, or why there is none
+     */
+    record Location(URI zip, List<String> hashes, String signature) {}
 }

@@ -2,6 +2,7 @@ package dev.holdpoint.providercache;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.ports.ProviderCache;
+import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.providercache.Downloader.Document;
 import java.net.URI;
@@ -12,9 +13,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** The provider registry protocol: service discovery, version list, and the location and checksums of a package. */
+/** The provider registry protocol: service discovery, version list, and a package's location and signed checksums. */
 final class RegistrySource implements PackageSource {
-    private static final Set<String> DEFAULT_HOSTS = Set.of("registry.opentofu.org", "registry.terraform.io");
+    private static final String OPENTOFU = "registry.opentofu.org";
+    private static final Set<String> DEFAULT_HOSTS = Set.of(OPENTOFU, "registry.terraform.io");
 
     private final Downloader downloader;
     private final Optional<String> replacement;
@@ -49,13 +51,13 @@ final class RegistrySource implements PackageSource {
     }
 
     @Override
-    public Optional<Location> locate(String address, String version) {
+    public Optional<Location> locate(String address, String version, boolean pinned) {
         return downloader
                 .document(provider(address).resolve(version + "/download/" + ProviderCache.PLATFORM.replace('_', '/')))
-                .map(this::location);
+                .map(answer -> location(address, answer, pinned));
     }
 
-    private Location location(Document answer) {
+    private Location location(String address, Document answer, boolean pinned) {
         JsonNode json = answer.json();
         String shasum = json.path("shasum").asText().toLowerCase(Locale.ROOT);
         if (!shasum.matches("[0-9a-f]{64}")) {
@@ -70,7 +72,46 @@ final class RegistrySource implements PackageSource {
                 .noneMatch(it -> List.of(it.strip().split("\\s+\\*?", 2)).equals(line))) {
             throw answer.invalid("gives a checksum that is not in the publisher's SHA256SUMS");
         }
-        return new Location(answer.link(json, "download_url"), List.of("zh:" + shasum));
+        return new Location(
+                answer.link(json, "download_url"),
+                List.of("zh:" + shasum),
+                pinned ? PINNED : signer(address, answer, published));
+    }
+
+    private String signer(String address, Document answer, Document checksums) {
+        JsonNode json = answer.json();
+        List<String> listed = signingKeys(json);
+        // OpenTofu's registry lacks the keys of many publishers, and OpenTofu accepts that of no other registry.
+        if (listed.isEmpty() && address.startsWith(OPENTOFU + "/")) {
+            return "unchecked (the registry lists no key)";
+        }
+        SigningKeys keys = SigningKeys.in(String.join("\n", listed));
+        if (keys.isEmpty()) {
+            throw unsigned(AllowedHosts.host(answer.url()) + " lists no readable signing key for it");
+        }
+        Document signature = Optional.of("shasums_signature_url")
+                .filter(field -> !json.path(field).asText("").isEmpty())
+                .flatMap(field -> downloader.document(answer.link(json, field)))
+                .orElseThrow(() -> unsigned("its SHA256SUMS has no signature"));
+        try {
+            return keys.verify(checksums.content(), signature.content());
+        } catch (SigningKeys.BadSignature e) {
+            throw unsigned("the signature of its SHA256SUMS " + e.getMessage());
+        }
+    }
+
+    /** The ASCII-armored keys in the answer that locates a package. */
+    static List<String> signingKeys(JsonNode answer) {
+        return answer.at("/signing_keys/gpg_public_keys")
+                .valueStream()
+                .map(key -> key.path("ascii_armor").asText())
+                .toList();
+    }
+
+    private static Stalled unsigned(String problem) {
+        return new Stalled(
+                problem + "; use another version or ask the publisher. To trust this package anyway, give it an"
+                        + " exact `version` and its `h1` in `providers`, and sign the stack again");
     }
 
     private URI provider(String address) {

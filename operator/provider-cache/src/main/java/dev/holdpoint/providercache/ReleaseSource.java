@@ -16,19 +16,20 @@ import java.util.Optional;
 /** The release sites of Terraform, OpenTofu and Terragrunt: one folder per version, with a list of checksums. */
 final class ReleaseSource {
     private final Program program;
+    private final ReleaseSignature signature;
     private final URI folder;
     private final String checksums;
     private final String asset;
 
-    ReleaseSource(ProviderDownloads settings, Program program, String version) {
+    ReleaseSource(ProviderDownloads settings, ReleaseSite site, Program program, String version) {
         this.program = program;
-        String site = program == Program.TERRAFORM ? "https://releases.hashicorp.com" : "https://github.com";
+        this.signature = new ReleaseSignature(settings, site, program, version);
         String path = switch (program) {
             case TERRAFORM -> "terraform/";
             case TOFU -> "opentofu/opentofu/releases/download/v";
             case TERRAGRUNT -> "gruntwork-io/terragrunt/releases/download/v";
         };
-        this.folder = Downloader.folder(Objects.requireNonNullElse(settings.releaseMirror, site))
+        this.folder = Downloader.folder(Objects.requireNonNullElse(settings.releaseMirror, site.url()))
                 .resolve(path + version + "/");
         String prefix = program.fileName() + "_" + version + "_";
         this.checksums = isZipped() ? prefix + "SHA256SUMS" : "SHA256SUMS";
@@ -42,12 +43,20 @@ final class ReleaseSource {
         return program != Program.TERRAGRUNT;
     }
 
-    /** Empty if the version does not exist or has no build for this platform. */
-    Optional<PackageSource.Location> locate(Downloader downloader) {
+    /**
+     * Empty if the version does not exist or has no build for this platform.
+     *
+     * @param pinned skips the signature
+     */
+    Optional<PackageSource.Location> locate(Downloader downloader, boolean pinned) {
+        URI url = folder.resolve(checksums);
         return downloader
-                .document(folder.resolve(checksums))
-                .flatMap(this::checksum)
-                .map(sum -> new PackageSource.Location(folder.resolve(asset), List.of("zh:" + sum)));
+                .document(url)
+                .flatMap(list -> checksum(list)
+                        .map(sum -> new PackageSource.Location(
+                                folder.resolve(asset),
+                                List.of("zh:" + sum),
+                                pinned ? PackageSource.PINNED : signature.check(downloader, url, list.content()))));
     }
 
     private Optional<String> checksum(Downloader.Document list) {

@@ -59,14 +59,14 @@ public final class CredentialEntry {
                 .toList();
     }
 
-    /** The credential for private modules whose keys start with this name. */
-    static ModuleLogin forModules(String secret, Map<String, byte[]> keys, SecretDecryption decryption, String name) {
+    /** The credential for modules, registries and mirrors whose keys start with this name. */
+    static ModuleLogin forDownloads(String secret, Map<String, byte[]> keys, SecretDecryption decryption, String name) {
         CredentialEntry entry = new CredentialEntry(secret, keys, decryption, name + ".modules-");
         String docs = " (docs/stacks/modules.md#private-modules)";
         if (!entry.has("prefix") || !entry.has("token")) {
-            throw new Stalled(
-                    "the stack names the module credential " + name + "; add the keys " + name + ".modules-prefix and "
-                            + name + ".modules-token" + decryption.ending() + " to the Secret " + secret + docs);
+            throw new Stalled("the stack names the download credential " + name + "; add the keys " + name
+                    + ".modules-prefix and " + name + ".modules-token" + decryption.ending() + " to the Secret "
+                    + secret + docs);
         }
         String prefix = entry.plain("prefix");
         String token = entry.confidential("token");

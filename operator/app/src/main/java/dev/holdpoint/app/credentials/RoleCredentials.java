@@ -108,8 +108,13 @@ public final class RoleCredentials implements GitLogins {
 
     /** The credentials for private modules that a stack names. */
     public List<ModuleLogin> modules(ModuleDownloads settings) {
-        return Objects.requireNonNullElse(settings.credentials, List.<String>of()).stream()
-                .map(name -> CredentialEntry.forModules(secret, mounted.read(), decryption, name))
+        return downloads(Objects.requireNonNullElse(settings.credentials, List.of()));
+    }
+
+    /** The credentials for modules, registries and mirrors that have these names. */
+    public List<ModuleLogin> downloads(List<String> names) {
+        return names.stream()
+                .map(name -> CredentialEntry.forDownloads(secret, mounted.read(), decryption, name))
                 .toList();
     }
 

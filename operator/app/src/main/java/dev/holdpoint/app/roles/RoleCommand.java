@@ -156,7 +156,7 @@ public abstract class RoleCommand implements Callable<Integer> {
                     new KubePodProof(client, desk, own),
                     new ProviderRunApi(
                             working.desk(),
-                            new CacheClient(CacheServer.PORT),
+                            new CacheClient(CacheServer.PORT, credentials::downloads),
                             working.ports(),
                             working.changes().changes()));
             working.watch().follow(pace);

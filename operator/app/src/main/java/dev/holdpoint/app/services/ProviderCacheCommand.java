@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 
-/** The sidecar of operator and attestor that downloads providers. Its container has no key and no token. */
+/** The sidecar of operator and attestor that downloads providers. Its container mounts no key and no token. */
 public final class ProviderCacheCommand implements Callable<Integer> {
     /** The volume has 16 GiB: this, and two downloads in progress. */
     private static final long CAPACITY = 8L << 30;

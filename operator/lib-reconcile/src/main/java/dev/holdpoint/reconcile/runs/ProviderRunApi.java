@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.plan.CommittedLock;
 import dev.holdpoint.core.plan.ProgramLock;
 import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.ports.NotYet;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -44,8 +46,12 @@ public final class ProviderRunApi implements RunApi {
     private final Sleeper sleeper;
     private final BoundedCache<Long> failingSince = new BoundedCache<>();
 
-    /** A stack's name and its settings in force, with the providers that the ledger records permissions for. */
-    public record Stack(String name, StackSpec spec) {}
+    /**
+     * A stack's name and its settings in force, with the providers that the ledger records permissions for.
+     *
+     * @param reviewedLocks see {@link ReviewedLocks}
+     */
+    public record Stack(String name, StackSpec spec, Supplier<List<CommittedLock.Entry>> reviewedLocks) {}
 
     /** @param downloading the stack that a pod works on; empty if it downloads no providers */
     ProviderRunApi(RunApi desk, ProviderCache cache, Function<RunPod, Optional<Stack>> downloading, Sleeper sleeper) {
@@ -77,7 +83,8 @@ public final class ProviderRunApi implements RunApi {
                                 NewProviders.forLedger(
                                         context.settings().stack().getSpec(),
                                         context.stack(),
-                                        context.history().proven())))
+                                        context.history().proven()),
+                                () -> ReviewedLocks.of(context)))
                         .filter(stack -> stack.spec().providerDownloads != null);
             case ChangeContextLoader.Found.Missing missing -> throw new NotYet(missing.why());
         };
@@ -100,7 +107,7 @@ public final class ProviderRunApi implements RunApi {
             StackSpec spec = plans
                     ? EngineUpgrade.forTree(NewProviders.forTree(stack.spec(), tree(given)), tree(given))
                     : EngineUpgrade.forLock(NewProviders.forLock(stack.spec(), lock(given)), given.lockFile());
-            ProviderResolver resolver = new ProviderResolver(stack.name(), spec, cache);
+            ProviderResolver resolver = new ProviderResolver(stack.name(), spec, cache, stack.reviewedLocks());
             ProviderLock lock = plans ? resolver.resolve(tree(given), given.state()) : lock(given);
             if (!plans) {
                 resolver.verify(lock);

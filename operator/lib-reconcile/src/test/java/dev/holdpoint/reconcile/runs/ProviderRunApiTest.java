@@ -31,8 +31,8 @@ class ProviderRunApiTest implements RunApi, Sleeper {
     private String lock = "";
     private Duration slept = Duration.ZERO;
     private final StackSpec stack = PublishedProviders.stack();
-    private final ProviderRunApi desk =
-            new ProviderRunApi(this, cache, pod -> Optional.of(new ProviderRunApi.Stack("shop", stack)), this);
+    private final ProviderRunApi desk = new ProviderRunApi(
+            this, cache, pod -> Optional.of(new ProviderRunApi.Stack("shop", stack, List::of)), this);
 
     @Override
     public void sleep(Duration pause) {

@@ -26,9 +26,15 @@ public final class ProviderResolver {
     private final ProviderCache cache;
     private final ProviderConstraints wanted;
     private final String lockPath;
+    private final Supplier<List<CommittedLock.Entry>> reviewed;
 
-    /** @param stack signed settings that have {@code providerDownloads} */
-    public ProviderResolver(String name, StackSpec stack, ProviderCache cache) {
+    /**
+     * @param stack signed settings that have {@code providerDownloads}
+     * @param reviewed entries of the stack's lock file from commits that no open change can edit
+     */
+    public ProviderResolver(
+            String name, StackSpec stack, ProviderCache cache, Supplier<List<CommittedLock.Entry>> reviewed) {
+        this.reviewed = reviewed;
         this.name = name;
         this.stack = stack;
         this.cache = cache;
@@ -122,12 +128,6 @@ public final class ProviderResolver {
                         provider + " is not published for " + ProviderCache.PLATFORM + "; select another version",
                         locked.isPresent() ? lockPath : "",
                         line));
-        String signed = StackLock.downloaded(stack, address).orElseThrow().h1;
-        if (signed != null && !signed.equals(hashes.h1())) {
-            throw new Stalled("the published package of " + provider + " has the hash " + hashes.h1()
-                    + ", but the stack names " + signed + "; if the package is right, correct `h1` and sign the stack"
-                    + " again");
-        }
         // The two default registries build the same version differently, so the other one's hashes say nothing.
         if (locked.filter(it -> it.address().equals(address) && contradicts(it.hashes(), hashes))
                 .isPresent()) {
@@ -148,7 +148,38 @@ public final class ProviderResolver {
     }
 
     private Optional<ProviderCache.Hashes> fetch(String address, String version) {
-        return about(address + " " + version, () -> cache.fetch(stack.providerDownloads, address, version));
+        String provider = address + " " + version;
+        String signed = StackLock.downloaded(stack, address).orElseThrow().h1;
+        if (signed == null) {
+            return about(provider, () -> signedOrReviewed(address, version));
+        }
+        Optional<ProviderCache.Hashes> hashes =
+                about(provider, () -> cache.fetchPinned(stack.providerDownloads, address, version));
+        if (hashes.filter(it -> !it.h1().equals(signed)).isPresent()) {
+            throw new Stalled("the published package of " + StackLock.source(provider) + " has the hash "
+                    + hashes.get().h1() + ", but the stack names " + signed
+                    + "; if the package is right, correct `h1` and sign the stack again");
+        }
+        return hashes;
+    }
+
+    /** A package that the stack already runs stays usable when its publisher's key is replaced or was never listed. */
+    private Optional<ProviderCache.Hashes> signedOrReviewed(String address, String version) {
+        try {
+            return cache.fetch(stack.providerDownloads, address, version);
+        } catch (Stalled refusal) {
+            List<String> trusted = reviewed.get().stream()
+                    .filter(it -> StackLock.source(it.address()).equals(StackLock.source(address))
+                            && it.version().equals(version))
+                    .flatMap(it -> it.hashes().stream())
+                    .toList();
+            if (trusted.isEmpty()) {
+                throw refusal;
+            }
+            return Optional.of(cache.fetchPinned(stack.providerDownloads, address, version)
+                    .filter(it -> trusted.contains(it.zh()) || trusted.contains(it.h1()))
+                    .orElseThrow(() -> refusal));
+        }
     }
 
     /** Adds the provider's name to a failure of the cache. */

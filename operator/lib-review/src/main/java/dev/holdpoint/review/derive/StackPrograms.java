@@ -106,7 +106,9 @@ public final class StackPrograms {
             StackSpec stack, ProviderCache cache, Program program, String version) {
         String about = program.fileName() + " " + version + ": ";
         try {
-            return cache.fetch(stack.providerDownloads, program.fileName(), version);
+            return program != Program.TERRAGRUNT && stack.engine.sha256 != null
+                    ? cache.fetchPinned(stack.providerDownloads, program.fileName(), version)
+                    : cache.fetch(stack.providerDownloads, program.fileName(), version);
         } catch (Stalled e) {
             throw new Stalled(about + e.getMessage(), e);
         } catch (Unavailable e) {

@@ -28,7 +28,7 @@ class ProviderResolverTest {
     private static final String OTHER_H1 = hashes("other", "").h1();
 
     private final StackSpec stack = PublishedProviders.stack();
-    private final ProviderResolver resolver = new ProviderResolver("shop", stack, new PublishedProviders());
+    private final ProviderResolver resolver = new ProviderResolver("shop", stack, new PublishedProviders(), List::of);
 
     private static String requires(String constraint) {
         return "terraform {\n required_providers {\n  aws = { source = \"hashicorp/aws\", version = \"" + constraint

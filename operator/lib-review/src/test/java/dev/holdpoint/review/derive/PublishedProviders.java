@@ -41,6 +41,11 @@ public final class PublishedProviders implements ProviderCache {
     }
 
     @Override
+    public Optional<Hashes> fetchPinned(ProviderDownloads from, String address, String version) {
+        return fetch(from, address, version);
+    }
+
+    @Override
     public void used(String stack, List<String> h1s) {
         used.put(stack, h1s);
     }
