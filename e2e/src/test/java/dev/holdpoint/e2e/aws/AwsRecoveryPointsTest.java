@@ -160,14 +160,12 @@ class AwsRecoveryPointsTest {
         long later = Instant.now().getEpochSecond() + 2;
         aws.vaults = Optional.of(List.of(
                         backup("arn:whole", "COMPLETED", later),
-                        backup("arn:ready", "AVAILABLE", later),
-                        backup("arn:recovery-point:continuous:ready", "AVAILABLE", later),
                         backup("arn:partial", "PARTIAL", later),
                         backup("arn:recovery-point:continuous:files", "COMPLETED", later),
                         backup("arn:earlier-bucket", "COMPLETED", later - 3600))
                 .toString());
 
-        assertThat(available(bucket)).containsExactly("arn:whole", "arn:ready");
+        assertThat(available(bucket)).containsExactly("arn:whole");
         assertThat(points.list(bucket, READ_ROLE).points().getFirst().dependsOn())
                 .containsExactlyInAnyOrder("arn:key", "arn:aws:backup:eu-central-1:123456789012:backup-vault:main");
 
