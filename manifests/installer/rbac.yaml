@@ -20,6 +20,9 @@ rules:
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [get, list, watch, create, update, patch]
+- apiGroups: [policy]
+  resources: [poddisruptionbudgets]
+  verbs: [get, list, watch, create, update, patch]
 # Only for the chart's values webhooks and metrics.
 - apiGroups: [""]
   resources: [services]

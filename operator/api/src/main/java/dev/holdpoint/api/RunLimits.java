@@ -8,9 +8,15 @@ import io.fabric8.generator.annotation.Min;
 /** Bounds of one run. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class RunLimits {
+    /** The default of {@link #planSeconds}. */
+    public static final int PLAN_SECONDS = 1800;
+
+    /** The default of {@link #applySeconds}. */
+    public static final int APPLY_SECONDS = 7200;
+
     @Min(10)
     @Max(7200)
-    @JsonPropertyDescription("Seconds after which a plan or render is stopped. Default: 600.")
+    @JsonPropertyDescription("Seconds after which a plan or render is stopped. Default: 1800.")
     public Integer planSeconds;
 
     @Min(10)

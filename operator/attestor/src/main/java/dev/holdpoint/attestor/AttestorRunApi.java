@@ -71,6 +71,7 @@ final class AttestorRunApi implements RunApi {
             case Delivery.Rejected rejected -> reports.note(pod, rejected);
             case Delivery.Failed failed -> reports.note(pod, failed);
             case Delivery.Stalled stalled -> reports.note(pod, stalled);
+            case Delivery.TimedOut timedOut -> reports.note(pod, timedOut);
             case Delivery.Unplanned other -> {
                 return Receipt.UNWANTED;
             }

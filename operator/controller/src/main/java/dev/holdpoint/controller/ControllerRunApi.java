@@ -219,6 +219,7 @@ final class ControllerRunApi implements RunApi {
                 pod.kind() == RunKind.PLAN ? note(pod, change.get(), explained(pod, unplanned)) : Receipt.UNWANTED;
             case Delivery.Failed failed -> note(pod, change.get(), failed);
             case Delivery.Stalled stalled -> note(pod, change.get(), stalled);
+            case Delivery.TimedOut timedOut -> note(pod, change.get(), timedOut);
         };
         // A tree and a change each, as large as an agent made them.
         given.forget(pod.job());

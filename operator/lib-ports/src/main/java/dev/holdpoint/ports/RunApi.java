@@ -305,6 +305,14 @@ public interface RunApi {
         /** The run failed for another reason than the configuration; trying again may help. */
         record Failed(String why) implements Delivery {}
 
+        /** The engine was stopped at the stack's time limit. An immediate retry would take as long again. */
+        record TimedOut(int limitSeconds) implements Delivery {
+            public String why() {
+                return "the engine took longer than the stack's `limits.planSeconds` (" + limitSeconds
+                        + "); raise that limit with `holdpoint settings edit`, or split the stack";
+            }
+        }
+
         /**
          * The run cannot work with what the settings name (an image holds another provider or engine than they pin):
          * trying again changes nothing, an administrator must act.

@@ -161,10 +161,7 @@ final class EngineCommands {
     private WrapperResult phase(String phase, EngineProcess process, List<String> arguments, long end)
             throws IOException, InterruptedException {
         OptionalInt code = within(process.start(arguments, EngineFiles.output(paths, phase)), end);
-        return code.isPresent()
-                ? WrapperResult.by(phase, code.getAsInt())
-                : WrapperResult.trouble(
-                        phase, "the engine's " + phase + " took longer than the time limit of the stack");
+        return code.isPresent() ? WrapperResult.by(phase, code.getAsInt()) : WrapperResult.timedOut(phase);
     }
 
     private OptionalInt within(Process running, long end) throws InterruptedException {

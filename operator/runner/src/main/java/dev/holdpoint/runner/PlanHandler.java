@@ -71,6 +71,9 @@ final class PlanHandler implements RunHandler {
         if (ended.stalled()) {
             return new Delivery.Stalled(ended.text());
         }
+        if (ended.isTimeout()) {
+            return new Delivery.TimedOut(assignment.limitSeconds());
+        }
         if (!ended.trouble().isEmpty()) {
             return new Delivery.Failed(ended.text());
         }

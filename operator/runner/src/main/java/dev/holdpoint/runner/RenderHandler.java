@@ -11,9 +11,11 @@ final class RenderHandler implements RunHandler {
     private final RunPaths paths;
     private final RetryingRunClient runClient;
     private final EngineFiles files;
+    private final int limitSeconds;
     private boolean handedOver;
 
-    RenderHandler(RunPaths paths, Engine engine, RetryingRunClient runClient) {
+    RenderHandler(RunPaths paths, Engine engine, int limitSeconds, RetryingRunClient runClient) {
+        this.limitSeconds = limitSeconds;
         this.paths = paths;
         this.runClient = runClient;
         this.files = new EngineFiles(paths, engine);
@@ -48,6 +50,9 @@ final class RenderHandler implements RunHandler {
     }
 
     private Delivery product(WrapperResult ended) {
+        if (ended.isTimeout()) {
+            return new Delivery.TimedOut(limitSeconds);
+        }
         if (!ended.well()) {
             return ended.stalled() ? new Delivery.Stalled(ended.text()) : new Delivery.Failed(ended.text());
         }

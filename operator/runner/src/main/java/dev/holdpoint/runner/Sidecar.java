@@ -167,7 +167,7 @@ public final class Sidecar implements AutoCloseable {
     private void listen(Assignment assignment, RunConfig runConfig) throws IOException {
         handler = switch (kind) {
             case PLAN -> new PlanHandler(parts.paths(), parts.engine(), assignment, runClient);
-            case RENDER -> new RenderHandler(parts.paths(), parts.engine(), runClient);
+            case RENDER -> new RenderHandler(parts.paths(), parts.engine(), assignment.limitSeconds(), runClient);
             case APPLY ->
                 new ApplyHandler(
                         parts, assignment, new GateAhead(assignment.state(), () -> gates.apply(assignment)), runClient);

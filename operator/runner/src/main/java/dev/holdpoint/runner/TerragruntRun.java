@@ -254,7 +254,7 @@ final class TerragruntRun {
             throws IOException, InterruptedException, TerragruntFailure {
         OptionalInt code = waiter.exitCode(process.start(arguments, output));
         if (code.isEmpty()) {
-            throw new TerragruntFailure(failure, "It took longer than the time limit of the stack.");
+            throw new TerragruntFailure(failure, "It took longer than the stack's `limits.planSeconds`.");
         }
         if (code.getAsInt() != 0) {
             throw new TerragruntFailure(

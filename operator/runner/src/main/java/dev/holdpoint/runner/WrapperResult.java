@@ -7,7 +7,7 @@ import dev.holdpoint.core.text.Excerpt;
  * it.
  *
  * @param phase the last phase entered: {@code start, init, plan, show, apply}
- * @param code the engine's exit code in that phase; -1 if the engine never started or did not exit by itself
+ * @param code the engine's exit code in that phase; negative if the engine never started or did not exit by itself
  * @param trouble why the wrapper itself stopped; empty when it did not
  * @param stalled whether an administrator must act: it would stop again until the settings change
  */
@@ -16,6 +16,9 @@ record WrapperResult(String phase, int code, String trouble, boolean stalled) {
     private static final int MAX_TROUBLE = 800;
 
     private static final String STALLED = "stalled";
+
+    /** In place of an exit code. */
+    private static final int TIMED_OUT = -2;
 
     /** The engine said it itself. */
     static WrapperResult by(String phase, int code) {
@@ -30,6 +33,19 @@ record WrapperResult(String phase, int code, String trouble, boolean stalled) {
     /** The wrapper stopped, and would again: what the images hold is not what the settings name. */
     static WrapperResult stalled(String phase, String why) {
         return new WrapperResult(phase, -1, why, true);
+    }
+
+    /** The wrapper killed the engine at the stack's time limit. */
+    static WrapperResult timedOut(String phase) {
+        return new WrapperResult(
+                phase,
+                TIMED_OUT,
+                "the engine's " + phase + " took longer than the stack's `limits.planSeconds`",
+                false);
+    }
+
+    boolean isTimeout() {
+        return code == TIMED_OUT;
     }
 
     boolean well() {

@@ -42,7 +42,7 @@ public sealed interface Run {
     }
 
     /**
-     * Its attempts failed by themselves so often, one right after the other, that the next one is left for later.
+     * It timed out, or its attempts failed so often, one right after the other, that the next one is left for later.
      *
      * @param failures how many
      * @param until when it is tried again; settings that are other ones end the rest at once
@@ -50,8 +50,8 @@ public sealed interface Run {
     record Resting(int failures, Instant until, String why) implements Run {
         /** For whoever can mend what makes it fail. */
         public String words() {
-            return "delivered nothing " + failures + " times: " + why + "; it is tried again at " + until
-                    + ", or as soon as the stack's settings change";
+            return (failures == 1 ? "failed: " : "delivered nothing " + failures + " times: ") + why
+                    + "; it is tried again at " + until + ", or as soon as the stack's settings change";
         }
     }
 

@@ -193,7 +193,7 @@ record JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk) {
 
     private static String ended(String reason) {
         return "DeadlineExceeded".equals(reason)
-                ? "the run took longer than its limit and was ended"
+                ? "the run took longer than the stack's `limits.planSeconds` and was ended"
                 : "the run's pod ended: " + reason;
     }
 

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class KubeRuns implements Runs {
     private final OwnJobs own;
     private final WarmPool warmPool;
     private final ApplyPods applyPods;
+    private final DisruptionOptOut disruptions;
     private final BiPredicate<RunKind, Predicate<Job>> mayHave;
     private final LastAttempts last = new LastAttempts();
 
@@ -65,6 +67,7 @@ public final class KubeRuns implements Runs {
         this.own = own;
         this.warmPool = new WarmPool(client, shape, desk, own, installation.standbyStacks());
         this.applyPods = new ApplyPods(client);
+        this.disruptions = new DisruptionOptOut(client);
     }
 
     @Override
@@ -181,6 +184,10 @@ public final class KubeRuns implements Runs {
                         .filter(one -> JobObservation.belongs(one, job))
                         .max(Comparator.comparing(one -> one.getMetadata().getCreationTimestamp())));
         JobObservation observation = new JobObservation(job, pod, desk);
+        if (kind == RunKind.PLAN && ours.contains(name)) {
+            pod.ifPresent(
+                    one -> disruptions.protectPlan(one, observation.underWay().made(), Instant.now()));
+        }
         if (observation.findsNoRoom()) {
             // Whoever has work comes before those that may never have any.
             warmPool.dismiss();

@@ -5,6 +5,7 @@ import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.RunVariables;
 import dev.holdpoint.review.derive.StackEngine;
@@ -26,17 +27,10 @@ final class RunJob {
     /** For starting the pod and handing over, on top of what the engine may take. */
     private static final int AROUND_SECONDS = 120;
 
-    /** What a plan or a render may take when the stack does not say. */
-    private static final int PLAN_SECONDS = 600;
-
-    /** What an apply may take when the stack does not say. */
-    private static final int APPLY_SECONDS = 7200;
-
     private static final long GRACE_SECONDS = 30;
 
-    /** Asks those who move pods for thrift to leave an apply where it is. */
-    private static final Map<String, String> UNDISTURBED =
-            Map.of("cluster-autoscaler.kubernetes.io/safe-to-evict", "false", "karpenter.sh/do-not-disrupt", "true");
+    /** {@code kubectl logs} then shows the sidecar, which says what an apply is doing. */
+    private static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
 
     /** Asks the identity webhook of EKS to leave foreign images alone; rule R2 refuses the pod otherwise. */
     private static final String WITHOUT_IDENTITY = "eks.amazonaws.com/skip-containers";
@@ -154,14 +148,14 @@ final class RunJob {
     }
 
     /** A node that drains asks the pod to end: an apply may finish first. */
-    private static long grace(RunRequest order) {
+    static long grace(RunRequest order) {
         return order.kind() == RunKind.APPLY ? (long) seconds(order) + AROUND_SECONDS : GRACE_SECONDS;
     }
 
     private static int seconds(RunRequest order) {
         RunLimits limits = order.spec().limits == null ? new RunLimits() : order.spec().limits;
         Integer said = order.kind() == RunKind.APPLY ? limits.applySeconds : limits.planSeconds;
-        int unsaid = order.kind() == RunKind.APPLY ? APPLY_SECONDS : PLAN_SECONDS;
+        int unsaid = order.kind() == RunKind.APPLY ? RunLimits.APPLY_SECONDS : RunLimits.PLAN_SECONDS;
         return said == null ? unsaid : said;
     }
 
@@ -196,7 +190,8 @@ final class RunJob {
             all.put(RunLabels.TOOLS, RunVariables.toolsDigest(order.spec().tools));
         }
         if (order.kind() == RunKind.APPLY) {
-            all.putAll(UNDISTURBED);
+            all.putAll(DisruptionOptOut.ANNOTATIONS);
+            all.put(DEFAULT_CONTAINER, RunPaths.COMPANION_CONTAINER);
         }
         return all;
     }

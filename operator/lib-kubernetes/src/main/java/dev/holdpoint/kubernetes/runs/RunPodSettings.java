@@ -64,8 +64,9 @@ record RunPodSettings(
     /** Adds everything but the resources to the Job's pod, and returns the same Job. */
     Job applyTo(Job job) {
         ObjectMeta metadata = job.getSpec().getTemplate().getMetadata();
-        metadata.setLabels(merged(podLabels, metadata.getLabels()));
-        metadata.setAnnotations(merged(podAnnotations, metadata.getAnnotations()));
+        metadata.setLabels(merged(InjectionOptOut.labels(), merged(podLabels, metadata.getLabels())));
+        metadata.setAnnotations(
+                merged(InjectionOptOut.annotations(), merged(podAnnotations, metadata.getAnnotations())));
         PodSpec pod = job.getSpec().getTemplate().getSpec();
         pod.getNodeSelector().putAll(nodeSelector);
         pod.setAffinity(affinity);
@@ -75,9 +76,9 @@ record RunPodSettings(
         return job;
     }
 
-    private static Map<String, String> merged(Map<String, String> installed, Map<String, String> own) {
+    private static Map<String, String> merged(Map<String, String> defaults, Map<String, String> own) {
         Map<String, String> all = new LinkedHashMap<>(own);
-        installed.forEach(all::putIfAbsent);
+        defaults.forEach(all::putIfAbsent);
         return all;
     }
 }

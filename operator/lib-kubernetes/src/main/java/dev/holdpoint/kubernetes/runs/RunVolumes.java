@@ -40,6 +40,12 @@ final class RunVolumes {
     /** The kubelet renews tokens at 80 % of their life; for the API server and our desks a deleted pod's dies at once. */
     private static final long TOKEN_SECONDS = 3600;
 
+    /** The kubelet also renews a token that is a day old. */
+    private static final long RENEWED_AFTER_SECONDS = 86_400;
+
+    /** The kubelet renews a token at the pod's next sync, which comes about once a minute. */
+    private static final long RENEWAL_DELAY_SECONDS = 120;
+
     /** Read by owner and group: the pod's group is the containers' own. */
     private static final int TOKEN_MODE = 0440;
 
@@ -204,13 +210,19 @@ final class RunVolumes {
                 .build();
     }
 
-    private static Volume apiToken() {
+    /** The kubelet renews no token of a terminating pod, so the remainder of the oldest token must cover the grace period. */
+    private long apiTokenSeconds() {
+        long needed = RunJob.grace(order) + RENEWAL_DELAY_SECONDS;
+        return Math.max(TOKEN_SECONDS, Math.min(5 * needed, RENEWED_AFTER_SECONDS + needed));
+    }
+
+    private Volume apiToken() {
         return new VolumeBuilder()
                 .withName(API_TOKEN)
                 .withNewProjected()
                 .withDefaultMode(TOKEN_MODE)
                 .addNewSource()
-                .withNewServiceAccountToken(null, TOKEN_SECONDS, "token")
+                .withNewServiceAccountToken(null, apiTokenSeconds(), "token")
                 .endSource()
                 .addNewSource()
                 .withNewConfigMap()

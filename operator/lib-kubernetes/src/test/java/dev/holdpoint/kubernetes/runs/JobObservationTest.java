@@ -50,7 +50,7 @@ class JobObservationTest {
                 .endStatus()
                 .build();
         assertThat(ended(RunKind.PLAN, job(RunKind.PLAN, "Failed", "BackoffLimitExceeded"), pod))
-                .contains("the run took longer than its limit and was ended");
+                .contains("the run took longer than the stack's `limits.planSeconds` and was ended");
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunJobTest {
     private static final Path GOLDEN = Path.of(System.getProperty("holdpoint.root", "../.."))
@@ -153,6 +154,49 @@ class RunJobTest {
     void an_apply_is_never_ended_by_a_deadline() {
         assertThat(jobs.of(Orders.order(RunKind.APPLY)).getSpec().getActiveDeadlineSeconds())
                 .isNull();
+    }
+
+    /** The kubelet renews a token after 80% of its life or after a day, and not at all once the pod is terminating. */
+    @ParameterizedTest
+    @ValueSource(ints = {10, 600, 7200, 86_400})
+    void the_oldest_api_token_of_an_evicted_apply_outlasts_its_grace_period(int applySeconds) {
+        RunRequest order = Orders.order(RunKind.APPLY);
+        order.spec().limits.applySeconds = applySeconds;
+        PodSpec pod = jobs.of(order).getSpec().getTemplate().getSpec();
+
+        long life = pod.getVolumes().stream()
+                .filter(volume -> volume.getName().equals("api-token"))
+                .findFirst()
+                .orElseThrow()
+                .getProjected()
+                .getSources()
+                .getFirst()
+                .getServiceAccountToken()
+                .getExpirationSeconds();
+
+        assertThat(life - Math.min(life * 8 / 10, 86_400)).isGreaterThan(pod.getTerminationGracePeriodSeconds());
+    }
+
+    @ParameterizedTest
+    @EnumSource(RunKind.class)
+    void pods_opt_out_of_injection(RunKind kind) {
+        var pod = jobs.of(Orders.order(kind)).getSpec().getTemplate().getMetadata();
+
+        assertThat(pod.getLabels())
+                .containsEntry("admission.datadoghq.com/enabled", "false")
+                .containsEntry("sidecar.istio.io/inject", "false");
+        assertThat(pod.getAnnotations())
+                .containsEntry("instrumentation.opentelemetry.io/inject-java", "false")
+                .containsEntry("linkerd.io/inject", "disabled");
+    }
+
+    @Test
+    void a_plan_may_take_half_an_hour_by_default() {
+        RunRequest order = Orders.order(RunKind.PLAN);
+        order.spec().limits = null;
+
+        assertThat(jobs.of(order).getSpec().getTemplate().getSpec().getActiveDeadlineSeconds())
+                .isEqualTo(1920);
     }
 
     @Test

@@ -10,7 +10,9 @@ import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Runs;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +37,9 @@ public final class RunReports {
 
     private final Map<String, RunApi.Delivery> said = new LinkedHashMap<>();
     private final Set<String> delivered = new HashSet<>();
+    /** When each timeout in {@link #said} was first seen. */
+    private final Map<String, Instant> timedOutAt = new HashMap<>();
+
     private final Map<String, Crowded> crowded = new LinkedHashMap<>();
 
     /** Attempts of rounds that are refused because no attempt came to a plan: their Jobs would wait for days in the quota. */
@@ -116,6 +121,18 @@ public final class RunReports {
                 : new Run.Vanished(run.attempt(), failures, why);
     }
 
+    /** A timeout rests at once, and from its end: the run itself may have taken longer than the rest. */
+    private synchronized Run timedOut(Runs.Observation run, String why, Instant now) {
+        int failures = failed(run).size();
+        timedOutAt.keySet().retainAll(said.keySet());
+        Instant until = timedOutAt
+                .computeIfAbsent(run.job(), job -> now.truncatedTo(ChronoUnit.SECONDS))
+                .plus(rest(failures + Flow.MAX_ATTEMPTS - 1));
+        return failures > 0 && now.isBefore(until)
+                ? new Run.Resting(failures, until, why)
+                : new Run.Vanished(run.attempt(), failures, why);
+    }
+
     private static Duration rest(int failures) {
         Duration rest = REST.multipliedBy(1L << Math.clamp(failures - Flow.MAX_ATTEMPTS, 0, 10));
         return rest.compareTo(LONGEST_REST) < 0 ? rest : LONGEST_REST;
@@ -150,6 +167,7 @@ public final class RunReports {
                 case RunApi.Delivery.Rejected(var said) -> new Run.Rejected(objections(said, kind));
                 case RunApi.Delivery.Unplanned(var said) -> unplanned(run, objections(said, kind), now);
                 case RunApi.Delivery.Failed failed -> vanished(run, failed.why(), now);
+                case RunApi.Delivery.TimedOut late -> timedOut(run, late.why(), now);
                 case RunApi.Delivery.Stalled stalled
                 when run.settings().equals(Optional.of(settings.hex())) -> new Run.Stalled(stalled.why());
                 case RunApi.Delivery.Stalled stalled ->

@@ -20,6 +20,7 @@ public final class Scrubbed {
             case Delivery.Unplanned(var diagnostics) -> new Delivery.Unplanned(of(diagnostics, scrub));
             case Delivery.Failed failed -> new Delivery.Failed(scrub.apply(failed.why()));
             case Delivery.Stalled stalled -> new Delivery.Stalled(scrub.apply(stalled.why()));
+            case Delivery.TimedOut timedOut -> timedOut;
             case Delivery.Plan plan -> plan;
             case Delivery.Rendered rendered -> rendered;
         };

@@ -14,9 +14,7 @@ import java.time.Duration;
  * @param credential how long a cloud credential may outlive its pod
  */
 record StackTimes(Duration plan, Duration start, Duration apply, Duration credential) {
-    private static final int PLAN_SECONDS = 600;
     private static final int START_SECONDS = 600;
-    private static final int APPLY_SECONDS = 7200;
 
     /** What the clouds' token services give when nothing else is asked for. */
     private static final int CREDENTIAL_SECONDS = 3600;
@@ -28,9 +26,9 @@ record StackTimes(Duration plan, Duration start, Duration apply, Duration creden
         // made with it in the last second of its life.
         boolean token = stack.cloud != null && stack.cloud.tokenAudience != null;
         return new StackTimes(
-                seconds(limits.planSeconds, PLAN_SECONDS),
+                seconds(limits.planSeconds, RunLimits.PLAN_SECONDS),
                 seconds(limits.startSeconds, START_SECONDS),
-                seconds(limits.applySeconds, APPLY_SECONDS),
+                seconds(limits.applySeconds, RunLimits.APPLY_SECONDS),
                 token ? credential.plusSeconds(RunLabels.CLOUD_TOKEN_SECONDS) : credential);
     }
 

@@ -107,6 +107,31 @@ class RunReportsTest {
                 .isEqualTo(new Run.Resting(90, Instant.EPOCH.plus(Duration.ofDays(1)), "evicted"));
     }
 
+    @Test
+    void a_timeout_names_its_limit_and_rests_from_its_end_until_the_limit_is_raised() {
+        reports.note(pod(1), new Delivery.TimedOut(1800));
+
+        assertThat(run(OLD, 1, null, Optional.empty(), Duration.ofMinutes(31), "render-1"))
+                .isInstanceOfSatisfying(
+                        Run.Resting.class,
+                        resting -> assertThat(resting.words())
+                                .startsWith(
+                                        "failed: the engine took longer than the stack's `limits.planSeconds` (1800); raise")
+                                .contains("tried again at 1970-01-01T00:46:00Z"));
+        assertThat(run(OLD, 1, null, Optional.empty(), Duration.ofMinutes(45), "render-1"))
+                .isInstanceOf(Run.Resting.class);
+        assertThat(run(OLD, 1, null, Optional.empty(), Duration.ofMinutes(46), "render-1"))
+                .isInstanceOf(Run.Vanished.class);
+
+        reports.note(pod(2), new Delivery.TimedOut(1800));
+        assertThat(run(OLD, 2, null, Optional.empty(), Duration.ofMinutes(80), "render-1", "render-2"))
+                .isInstanceOfSatisfying(
+                        Run.Resting.class,
+                        resting -> assertThat(resting.until()).isEqualTo(Instant.EPOCH.plus(Duration.ofMinutes(110))));
+        assertThat(run(NEW, 2, null, Optional.empty(), Duration.ofMinutes(81), "render-1", "render-2"))
+                .isInstanceOf(Run.Vanished.class);
+    }
+
     /** As when it needs more memory, and two people sign it. */
     @Test
     void what_failed_under_other_settings_is_tried_again_at_once() {

@@ -15,7 +15,7 @@ class StackTimesTest {
     void what_a_stack_does_not_say_has_the_strict_value() {
         assertThat(StackTimes.of(stack))
                 .isEqualTo(new StackTimes(
-                        Duration.ofMinutes(10), Duration.ofMinutes(10), Duration.ofHours(2), Duration.ofHours(1)));
+                        Duration.ofMinutes(30), Duration.ofMinutes(10), Duration.ofHours(2), Duration.ofHours(1)));
     }
 
     /** A cloud takes a dead pod's token until it expires, and what it gives for it lives its own time. */

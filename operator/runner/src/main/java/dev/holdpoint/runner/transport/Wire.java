@@ -53,6 +53,8 @@ final class Wire {
     /** The same, followed by the plans of earlier rounds. */
     private static final int KEPT = 10;
 
+    private static final int TIMED_OUT = 11;
+
     private Wire() {}
 
     static void write(Assignment assignment, OutputStream out) throws IOException {
@@ -219,6 +221,11 @@ final class Wire {
             case Delivery.Unplanned(var diagnostics) -> write(diagnostics, new FrameWriter(out, UNPLANNED));
             case Delivery.Failed(var why) -> words(out, FAILED, why);
             case Delivery.Stalled(var why) -> words(out, STALLED, why);
+            case Delivery.TimedOut(var seconds) -> {
+                FrameWriter frame = new FrameWriter(out, TIMED_OUT);
+                frame.number(seconds);
+                frame.end();
+            }
         }
     }
 
@@ -237,6 +244,7 @@ final class Wire {
             case Delivery.Unplanned(var diagnostics) -> 0;
             case Delivery.Failed(var why) -> 0;
             case Delivery.Stalled(var why) -> 0;
+            case Delivery.TimedOut(var seconds) -> 0;
         };
     }
 
@@ -267,6 +275,7 @@ final class Wire {
             case UNPLANNED -> new Delivery.Unplanned(diagnostics(frame));
             case FAILED -> new Delivery.Failed(frame.text(MAX_WORD));
             case STALLED -> new Delivery.Stalled(frame.text(MAX_WORD));
+            case TIMED_OUT -> new Delivery.TimedOut(frame.upTo(MAX_SECONDS));
             default -> throw new MalformedMessage("this is no delivery");
         };
         frame.end();
