@@ -351,7 +351,7 @@ spec:
                     minimum: 256.0
                     type: integer
                   planSeconds:
-                    description: "Seconds after which a plan or render is stopped. Default: 600."
+                    description: "Seconds after which a plan or render is stopped. Default: 1800."
                     maximum: 7200.0
                     minimum: 10.0
                     type: integer

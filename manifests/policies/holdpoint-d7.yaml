@@ -43,7 +43,7 @@ spec:
     - name: stack
       expression: "request.userInfo.username.replace('system:serviceaccount:holdpoint-runs-apply:', '')"
   validations:
-    - expression: "request.operation != 'CREATE' || (variables.controller && object.type == 'holdpoint.dev/plan') || (variables.controller && object.type == 'holdpoint.dev/outputs' && object.metadata.name.startsWith('outputs-')) || (object.type == 'holdpoint.dev/candidate' && object.metadata.name.startsWith('import-') && !request.userInfo.username.startsWith('system:serviceaccount:holdpoint-')) || (object.type == 'holdpoint.dev/state' && object.metadata.name.startsWith('recovered-') && (request.userInfo.username in ['${installer}'])) || (variables.apply && object.type in ['holdpoint.dev/state', 'holdpoint.dev/candidate'])"
+    - expression: "request.operation != 'CREATE' || (variables.controller && object.type == 'holdpoint.dev/plan') || (variables.controller && object.type == 'holdpoint.dev/outputs' && object.metadata.name.startsWith('outputs-')) || (variables.controller && object.type == 'holdpoint.dev/log' && object.metadata.name.startsWith('log-')) || (object.type == 'holdpoint.dev/candidate' && object.metadata.name.startsWith('import-') && !request.userInfo.username.startsWith('system:serviceaccount:holdpoint-')) || (object.type == 'holdpoint.dev/state' && object.metadata.name.startsWith('recovered-') && (request.userInfo.username in ['${installer}'])) || (variables.apply && object.type in ['holdpoint.dev/state', 'holdpoint.dev/candidate', 'holdpoint.dev/log'])"
       message: "holdpoint/D7: in holdpoint-state the controller stores plans and apply runs store states; people upload states with `holdpoint state import`; nobody else stores anything; put yours into a namespace of your own"
       reason: Forbidden
     - expression: "request.operation != 'CREATE' || !variables.apply || (object.metadata.?labels[?'holdpoint.dev/stack'].orValue('') == variables.stack && object.metadata.name.matches('^' + object.type.replace('holdpoint.dev/', '') + '-' + variables.stack.replace('.', '[.]') + '-[a-z0-9]+-[0-9]+$'))"
@@ -58,8 +58,8 @@ spec:
     - expression: "request.operation != 'CREATE' || !object.metadata.?labels[?'holdpoint.dev/expired-at-fence'].hasValue()"
       message: "holdpoint/D7: only the attestor marks a state as expired; leave out the label holdpoint.dev/expired-at-fence"
       reason: Forbidden
-    - expression: "request.operation != 'DELETE' || ((oldObject.?type.orValue('') in ['holdpoint.dev/plan', 'holdpoint.dev/candidate'] || (oldObject.?type.orValue('') == 'holdpoint.dev/state' && oldObject.metadata.?labels[?'holdpoint.dev/expired-at-fence'].hasValue())) && (request.userInfo.username == 'system:serviceaccount:holdpoint-system:retention' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue()))"
-      message: "holdpoint/D7: only retention deletes in holdpoint-state: plans, candidates, and states that the attestor marked as expired; set stateRetention in a ChangePolicy"
+    - expression: "request.operation != 'DELETE' || ((oldObject.?type.orValue('') in ['holdpoint.dev/plan', 'holdpoint.dev/candidate', 'holdpoint.dev/log'] || (oldObject.?type.orValue('') == 'holdpoint.dev/state' && oldObject.metadata.?labels[?'holdpoint.dev/expired-at-fence'].hasValue())) && (request.userInfo.username == 'system:serviceaccount:holdpoint-system:retention' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue()))"
+      message: "holdpoint/D7: only retention deletes in holdpoint-state: plans, logs, candidates, and states that the attestor marked as expired; set stateRetention in a ChangePolicy"
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

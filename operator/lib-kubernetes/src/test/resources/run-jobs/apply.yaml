@@ -13,6 +13,7 @@ metadata:
     holdpoint.dev/plan-digest: "a27fa2bacd5796b82680016a6b8865a616a9e4f6b6a198d3776ddc07536e3158"
     holdpoint.dev/settings: "cde0fb0dec1400c54a0f7e7eafa73624c53e4da258bbd34b3380a0defeba95c1"
     karpenter.sh/do-not-disrupt: "true"
+    kubectl.kubernetes.io/default-container: "companion"
   labels:
     holdpoint.dev/asker: "operator"
     holdpoint.dev/attempt: "1"
@@ -39,6 +40,17 @@ spec:
         holdpoint.dev/plan-digest: "a27fa2bacd5796b82680016a6b8865a616a9e4f6b6a198d3776ddc07536e3158"
         holdpoint.dev/settings: "cde0fb0dec1400c54a0f7e7eafa73624c53e4da258bbd34b3380a0defeba95c1"
         karpenter.sh/do-not-disrupt: "true"
+        kubectl.kubernetes.io/default-container: "companion"
+        cloudwatch.aws.amazon.com/auto-annotate-dotnet: "false"
+        cloudwatch.aws.amazon.com/auto-annotate-java: "false"
+        cloudwatch.aws.amazon.com/auto-annotate-nodejs: "false"
+        cloudwatch.aws.amazon.com/auto-annotate-python: "false"
+        dynatrace.com/inject: "false"
+        instrumentation.opentelemetry.io/inject-dotnet: "false"
+        instrumentation.opentelemetry.io/inject-java: "false"
+        instrumentation.opentelemetry.io/inject-nodejs: "false"
+        instrumentation.opentelemetry.io/inject-python: "false"
+        linkerd.io/inject: "disabled"
       labels:
         holdpoint.dev/asker: "operator"
         holdpoint.dev/attempt: "1"
@@ -46,6 +58,8 @@ spec:
         holdpoint.dev/kind: "apply"
         holdpoint.dev/round: "3"
         holdpoint.dev/stack: "shop"
+        admission.datadoghq.com/enabled: "false"
+        sidecar.istio.io/inject: "false"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -287,7 +301,7 @@ spec:
           defaultMode: 288
           sources:
           - serviceAccountToken:
-              expirationSeconds: 3600
+              expirationSeconds: 4200
               path: "token"
           - configMap:
               items:

@@ -27,11 +27,23 @@ spec:
         holdpoint.dev/desk: "https://10.0.0.7:8443"
         holdpoint.dev/desk-pin: "8fa3aab2faa9b79e0a0398da5b5abd0780142442a5be80b9a64608d718cb1fcd"
         holdpoint.dev/settings: "cde0fb0dec1400c54a0f7e7eafa73624c53e4da258bbd34b3380a0defeba95c1"
+        cloudwatch.aws.amazon.com/auto-annotate-dotnet: "false"
+        cloudwatch.aws.amazon.com/auto-annotate-java: "false"
+        cloudwatch.aws.amazon.com/auto-annotate-nodejs: "false"
+        cloudwatch.aws.amazon.com/auto-annotate-python: "false"
+        dynatrace.com/inject: "false"
+        instrumentation.opentelemetry.io/inject-dotnet: "false"
+        instrumentation.opentelemetry.io/inject-java: "false"
+        instrumentation.opentelemetry.io/inject-nodejs: "false"
+        instrumentation.opentelemetry.io/inject-python: "false"
+        linkerd.io/inject: "disabled"
       labels:
         holdpoint.dev/asker: "operator"
         holdpoint.dev/kind: "render"
         holdpoint.dev/stack: "shop"
         holdpoint.dev/standby: "1"
+        admission.datadoghq.com/enabled: "false"
+        sidecar.istio.io/inject: "false"
     spec:
       activeDeadlineSeconds: 1380
       automountServiceAccountToken: false

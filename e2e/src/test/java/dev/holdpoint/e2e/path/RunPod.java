@@ -97,7 +97,7 @@ final class RunPod {
         int killed = kill(companions());
         TestInstallation.until(
                 () -> "the companion is started again, " + before + " restarts before, now " + restarts(),
-                () -> restarts() > before && log().contains("companion=listening"));
+                () -> restarts() > before && log().contains("The sidecar is ready"));
         return killed;
     }
 

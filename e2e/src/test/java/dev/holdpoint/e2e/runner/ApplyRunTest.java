@@ -152,7 +152,7 @@ class ApplyRunTest {
 
         FutureTask<Integer> wrapper = new FutureTask<>(pod::wrapper);
         Thread.ofVirtual().start(wrapper);
-        Wait.until("a report is refused", Duration.ofMinutes(2), () -> pod.log().contains("progress=not-written"));
+        Wait.until("a report is refused", Duration.ofMinutes(2), () -> pod.log().contains("Cannot report progress"));
         Files.createFile(leave);
 
         assertThat(wrapper.get()).as(pod::log).isEqualTo(EngineRun.DONE);

@@ -123,8 +123,7 @@ class HostilePlanRunTest {
 
         run(pod);
 
-        assertThat(pod.product())
-                .isEqualTo(new Delivery.TimedOut(1));
+        assertThat(pod.product()).isEqualTo(new Delivery.TimedOut(1));
         long child = Long.parseLong(Files.readString(folder.resolve("child")).strip());
         ProcessHandle.of(child)
                 .ifPresent(handle -> assertThat(handle.onExit()).succeedsWithin(java.time.Duration.ofSeconds(10)));

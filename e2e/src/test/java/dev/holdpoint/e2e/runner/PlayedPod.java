@@ -13,6 +13,7 @@ import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.Receipt;
 import dev.holdpoint.ports.RunClient;
 import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.providercache.PackageRunClient;
 import dev.holdpoint.review.engine.TofuEngine;
@@ -52,6 +53,8 @@ final class PlayedPod implements RunClient, AutoCloseable {
     Assignment assignment;
     /** The provider cache that the sidecar copies packages from. */
     Optional<InetSocketAddress> packages = Optional.empty();
+
+    RunLogs.LogSink output = RunLogs.LogSink.NONE;
 
     private Sidecar sidecar;
 
@@ -188,7 +191,7 @@ final class PlayedPod implements RunClient, AutoCloseable {
         PrintStream out = new PrintStream(log, true, StandardCharsets.UTF_8);
         RunClient client = packages.<RunClient>map(server -> new PackageRunClient(this, server, paths))
                 .orElse(this);
-        Sidecar.Parts parts = new Sidecar.Parts(paths, client, new TofuEngine(), PATIENCE, out, FIRST_PROGRESS);
+        Sidecar.Parts parts = new Sidecar.Parts(paths, client, new TofuEngine(), PATIENCE, out, FIRST_PROGRESS, output);
         sidecar = new Sidecar(kind, parts, gates);
         sidecar.start();
         return this;

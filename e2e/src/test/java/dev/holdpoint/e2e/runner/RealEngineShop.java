@@ -20,6 +20,7 @@ import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -42,6 +43,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One change after another through the real controller, attestor, sidecar, gate and engine, in process. */
@@ -63,6 +65,12 @@ final class RealEngineShop implements AutoCloseable {
 
     /** The provider cache that runs copy downloads from. */
     Optional<InetSocketAddress> packages = Optional.empty();
+
+    /** Where each kind of run stores its log. */
+    Function<RunKind, RunLogs.LogSink> output = kind -> RunLogs.LogSink.NONE;
+
+    /** The pod that was started last. */
+    PlayedPod lastPod;
 
     RealEngineShop(Path folder) throws IOException {
         this(folder, spec -> {});
@@ -230,6 +238,8 @@ final class RealEngineShop implements AutoCloseable {
         }
         PlayedPod pod = new PlayedPod(root, kind, given, new MemoryGate());
         pod.packages = packages;
+        pod.output = output.apply(kind);
+        lastPod = pod;
         if (otherEngine.isPresent()) {
             pod.engineIs(otherEngine.get());
         }

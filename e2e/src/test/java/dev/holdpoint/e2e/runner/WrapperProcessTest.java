@@ -70,7 +70,7 @@ class WrapperProcessTest {
                     Map.of("TF_LOG", "TRACE", "TF_CLI_ARGS_plan", "-destroy", "TF_VAR_x", "y"));
             assertThat(wrapper.waitFor(60, TimeUnit.SECONDS)).isTrue();
 
-            assertThat(log()).isEqualToIgnoringNewLines("run=plan phase=plan code=0");
+            assertThat(log()).isEqualToIgnoringNewLines("The step plan ended with exit code 0.");
             assertThat(Files.readString(pod.paths.run().resolve("plan.out")))
                     .contains("2 to add, 0 to change, 0 to destroy");
             assertThat(pod.product()).isInstanceOf(Delivery.Plan.class);

@@ -75,6 +75,9 @@ final class AttestorRunApi implements RunApi {
             case Delivery.Unplanned other -> {
                 return Receipt.UNWANTED;
             }
+            case Delivery.LogPart other -> {
+                return Receipt.UNWANTED;
+            }
             case Delivery.Plan other -> {
                 return Receipt.UNWANTED;
             }

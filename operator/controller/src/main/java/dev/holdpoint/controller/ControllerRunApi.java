@@ -220,6 +220,7 @@ final class ControllerRunApi implements RunApi {
             case Delivery.Failed failed -> note(pod, change.get(), failed);
             case Delivery.Stalled stalled -> note(pod, change.get(), stalled);
             case Delivery.TimedOut timedOut -> note(pod, change.get(), timedOut);
+            case Delivery.LogPart part -> Receipt.UNWANTED;
         };
         // A tree and a change each, as large as an agent made them.
         given.forget(pod.job());

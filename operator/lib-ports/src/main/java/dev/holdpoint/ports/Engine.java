@@ -97,6 +97,9 @@ public interface Engine {
     /** The errors in what a command printed as plain text on standard error, redacted. */
     List<RunApi.Diagnostic> errors(String printed, Context context);
 
+    /** One line of a command's output as text for people, unredacted. The result may have several lines. */
+    String logText(String line);
+
     /** Addresses of the managed resources in a state; none when it cannot be read. */
     Set<String> managed(byte[] state);
 }

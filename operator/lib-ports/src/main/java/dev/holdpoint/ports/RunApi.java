@@ -305,6 +305,9 @@ public interface RunApi {
         /** The run failed for another reason than the configuration; trying again may help. */
         record Failed(String why) implements Delivery {}
 
+        /** A part of a plan run's log, unredacted: see {@link RunLogs}. */
+        record LogPart(int part, byte[] text) implements Delivery {}
+
         /** The engine was stopped at the stack's time limit. An immediate retry would take as long again. */
         record TimedOut(int limitSeconds) implements Delivery {
             public String why() {

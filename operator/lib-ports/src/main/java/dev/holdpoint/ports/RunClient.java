@@ -18,4 +18,9 @@ public interface RunClient {
      * @throws Unavailable if the role does not answer; trying again is harmless
      */
     RunApi.Receipt deliver(RunApi.Delivery delivery);
+
+    /** The {@link RunLogs.LogSink} of a plan run. */
+    default boolean deliverLog(int part, byte[] text) {
+        return deliver(new RunApi.Delivery.LogPart(part, text)) != RunApi.Receipt.UNWANTED;
+    }
 }

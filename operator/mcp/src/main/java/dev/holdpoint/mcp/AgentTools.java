@@ -9,6 +9,7 @@ import dev.holdpoint.cli.check.PlanCheck;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.cli.follow.ChangeFollower;
 import dev.holdpoint.cli.follow.ChangeReport;
+import dev.holdpoint.cli.follow.RedactedLog;
 import dev.holdpoint.cli.propose.ProposalRequest;
 import dev.holdpoint.cli.propose.Proposer;
 import dev.holdpoint.mcp.ToolResults.ChangeResult;
@@ -106,6 +107,11 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
 
     ChangeResult status(ToolArguments.StatusArguments asked) {
         return connected(changes -> ChangeResult.of(ChangeReport.of(changes.read(asked.change())), List.of()));
+    }
+
+    /** Never the full log, even if the kubeconfig could read it. */
+    RedactedLog log(ToolArguments.StatusArguments asked) {
+        return connected(changes -> RedactedLog.of(changes.read(asked.change())));
     }
 
     ChangeResult await(ToolArguments.WaitArguments asked) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.follow.RedactedLog;
 import dev.holdpoint.mcp.ToolResults.ChangeResult;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -76,6 +77,14 @@ final class ToolCatalog {
                         ToolArguments.StatusArguments.class,
                         ChangeResult.class,
                         tools::status),
+                tool(
+                        "get_change_log",
+                        "Read a change's log",
+                        ToolEffect.READS,
+                        "Returns the engine's redacted errors and the progress of each resource of the apply. The output of provisioners is left out; only a person can read that.",
+                        ToolArguments.StatusArguments.class,
+                        RedactedLog.class,
+                        tools::log),
                 tool(
                         "wait_for_change",
                         "Wait for a change",

@@ -99,6 +99,7 @@ final class McpServerTest {
                         "check_plan true false",
                         "propose_change false false",
                         "get_change true false",
+                        "get_change_log true false",
                         "wait_for_change true false",
                         "revise_change false true",
                         "withdraw_change false true");
@@ -153,6 +154,9 @@ final class McpServerTest {
         assertThat(refused.at("/status/state").asText()).isEqualTo("needs_revision");
         assertThat(refused.at("/status/findings/0/remedy/0").asText()).isEqualTo("Declare it.");
         String first = refused.at("/status/change").asText();
+        assertThat(call("get_change_log", Map.of("change", first)).path("lines").toString())
+                .contains("Status: Refused");
+        assertThat(cluster.secretsGivenOut()).isEmpty();
 
         JsonNode revised =
                 call("revise_change", Map.of("change", first, "expect", List.of("delete=1"), "directory", "shop"));

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes old candidates, the state versions that the attestor marked as expired, and plans that are no longer needed:
+ * Deletes old logs and candidates, the state versions that the attestor marked as expired, and plans that are no longer needed:
  * first the plan object, then its Secrets, so that no plan exists without its
  * bytes. A crash in between leaves unreferenced Secrets, which are deleted a day later. Two instances can safely run at
  * once, because each deletes exactly the version that it read, or nothing.
@@ -85,6 +85,8 @@ public final class KubeRetention {
                         delete(piece, pieces);
                     }
                 }));
+        LogExpiry.due(pieces, budget, clock.instant())
+                .forEach(part -> tried("log " + part.name(), () -> delete(part, pieces)));
         StorageUsage room = StorageUsage.of(budget, pieces);
         lease.write(room);
         return room;

@@ -91,6 +91,7 @@ public record RetentionPolicy(
                         : Optional.of("a state stays until the attestor marks it as expired");
             case CANDIDATE -> younger(piece, RESTORING, now);
             case PLAN -> ofPlan(piece, named, now);
+            case LOG -> Optional.of("logs expire by their age and their total size");
         };
     }
 

@@ -12,13 +12,17 @@ import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.KubeGrants;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.KubePlans;
+import dev.holdpoint.kubernetes.storage.KubeRunLogs;
 import dev.holdpoint.kubernetes.storage.StateBytes;
 import dev.holdpoint.kubernetes.storage.StoredSecret;
 import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.Grants;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.testing.KubeServer;
 import dev.holdpoint.testing.MovingClock;
 import io.fabric8.kubernetes.api.model.Event;
@@ -111,6 +115,21 @@ class KubeRetentionTest {
                 .as("no plan stands there without its bytes")
                 .endsWith("/infrastructureplans/" + first.getMetadata().getName());
         assertThat(retention.deleted()).isEqualTo(4);
+    }
+
+    @Test
+    void a_log_outlives_its_plan_and_is_deleted_after_a_month() {
+        RunLogs logs =
+                new KubeRunLogs(kube.client(), HybridCipher.toward("C0a7dnEglBF7RGbpNE8WG8y/N25mpVWKFV9CoNXaW3s="));
+        logs.store(new RunLogs.LogId("shop", UID, 1, RunKind.PLAN, 1), 0, new byte[1]);
+        store(1, 5);
+
+        lookTwice();
+        assertThat(secrets()).singleElement().asString().startsWith("log-shop-");
+
+        clock.pass(Duration.ofDays(31));
+        retention.look();
+        assertThat(secrets()).isEmpty();
     }
 
     @Test
@@ -229,7 +248,8 @@ class KubeRetentionTest {
 
         retention.look();
         assertThat(lease.read().orElseThrow())
-                .isEqualTo(new RetentionLease.Said("2 of 200 MB (states 0, candidates 2, plans 0)", Optional.empty()));
+                .isEqualTo(new RetentionLease.Said(
+                        "2 of 200 MB (states 0, candidates 2, plans 0, logs 0)", Optional.empty()));
         assertThat(events()).isEmpty();
 
         KubeRetention small = new KubeRetention(kube.client(), clock, 1_100_000);

@@ -34,7 +34,7 @@ class StorageUsageTest {
         List<StoredSecret> many = List.of(piece(Kind.STATE, "shop", 100), piece(Kind.CANDIDATE, "till", 50), plans);
         assertThat(StorageUsage.of(BUDGET, many).trouble()).isEmpty();
         assertThat(StorageUsage.of(BUDGET, many).words())
-                .isEqualTo("159 of 200 MB (states 100, candidates 50, plans 9)");
+                .isEqualTo("159 of 200 MB (states 100, candidates 50, plans 9, logs 0)");
 
         List<StoredSecret> more = List.of(piece(Kind.STATE, "shop", 100), piece(Kind.CANDIDATE, "till", 51), plans);
         assertThat(StorageUsage.of(BUDGET, more).trouble().orElseThrow())

@@ -43,12 +43,19 @@ final class ApplyHandler implements RunHandler {
     private final ErroredState errored;
     private final ProgressReporter progress;
     private final Duration firstProgress;
+    private final Runnable finishLog;
     private final CompletableFuture<ApplyGate.Opening> opening = new CompletableFuture<>();
     private StateEndpoint endpoint;
     private final boolean again;
     private boolean handedOver;
 
-    ApplyHandler(Sidecar.Parts parts, Assignment assignment, ApplyGate gate, RetryingRunClient runClient) {
+    ApplyHandler(
+            Sidecar.Parts parts,
+            Assignment assignment,
+            ApplyGate gate,
+            RetryingRunClient runClient,
+            Runnable finishLog) {
+        this.finishLog = finishLog;
         this.paths = parts.paths();
         this.gate = gate;
         this.runClient = runClient;
@@ -123,7 +130,7 @@ final class ApplyHandler implements RunHandler {
                 case UntrustedFiles.Observation.TooLarge tooLarge -> new ApplyGate.Opening.Stop(tooLarge.why());
                 case UntrustedFiles.Observation.Refused refused -> new ApplyGate.Opening.Stop(refused.why());
             };
-            log.println("opening=" + answer);
+            log.println(PodLogText.of(answer));
             opening.complete(answer);
         } catch (Unavailable | Stalled e) {
             opening.complete(new ApplyGate.Opening.Stop(e.getMessage()));
@@ -169,6 +176,7 @@ final class ApplyHandler implements RunHandler {
             return Reply.done();
         }
         progress.stop();
+        finishLog.run();
         Reply reply;
         if (Files.exists(mark("said-go"))) {
             // The outcome gives the lock back, and with it the right to store what the engine left behind.
@@ -198,7 +206,7 @@ final class ApplyHandler implements RunHandler {
         try {
             return runClient.stubbornly(this::takenUp);
         } catch (Unavailable | Stalled e) {
-            log.println("lock=unknown why=\"" + e.getMessage() + "\"");
+            log.println("Cannot tell whether this pod has the state lock: " + e.getMessage());
             return true;
         }
     }
@@ -225,7 +233,7 @@ final class ApplyHandler implements RunHandler {
             finish(new ApplyOutcome.NothingDone("the pod ended before the engine was started"));
         } else if (Files.exists(mark("said-go"))) {
             errored.keep(endpoint, wasUnsaved());
-            log.println("outcome=left-to-attestor why=\"the engine's container ended without a word\"");
+            log.println("The engine's container ended without a result. The lock stays until this pod is gone.");
         }
     }
 
@@ -247,7 +255,7 @@ final class ApplyHandler implements RunHandler {
     }
 
     private Reply finish(ApplyOutcome outcome, Optional<ApplyProgress> last) {
-        log.println("outcome=" + outcome.getClass().getSimpleName());
+        log.println(PodLogText.of(outcome));
         try {
             boolean concluded = runClient.stubbornly(() -> {
                 holds();
@@ -256,10 +264,10 @@ final class ApplyHandler implements RunHandler {
             if (concluded) {
                 return Reply.done();
             }
-            log.println("outcome=not-written why=\"this pod holds nothing\"");
+            log.println("The result was not written, because this pod does not have the state lock.");
             return Reply.no("this pod holds nothing; the attestor says how its order ended");
         } catch (Unavailable | Stalled e) {
-            log.println("outcome=not-written why=\"" + e.getMessage() + "\"");
+            log.println("Cannot write the result yet: " + e.getMessage());
             return Reply.wait("the outcome could not be written yet");
         }
     }

@@ -79,7 +79,7 @@ public final class EngineRun {
         try {
             RunConfig runConfig = RunConfig.await(Sidecar.runConfig(paths), BRIEF_WITHIN);
             if (!runConfig.stop().isEmpty()) {
-                log.println("run=none why=\"" + runConfig.stop() + "\"");
+                log.println("The run will not start: " + runConfig.stop());
                 return NOTHING;
             }
             LoopbackClient sidecar =
@@ -95,7 +95,8 @@ public final class EngineRun {
                 binary.obtrudeValue(EngineBinary.downloaded(paths));
             }
             WrapperResult ended = work(kind, render, new Told(runConfig, binary, sidecar));
-            log.println("run=" + kind.word() + " phase=" + ended.phase() + " code=" + ended.code());
+            log.println("The step " + ended.phase() + " ended "
+                    + (ended.code() < 0 ? "early." : "with exit code " + ended.code() + "."));
             return report(render ? LoopbackServer.RENDERED : LoopbackServer.ENDED, ended, sidecar);
         } finally {
             end(reader);
@@ -136,7 +137,7 @@ public final class EngineRun {
             boolean handedOver = heard == RunHandler.Reply.DONE;
             return !handedOver ? UNHEARD : ended.well() ? DONE : NOTHING;
         } catch (IOException e) {
-            log.println("run=unheard");
+            log.println("Cannot report the result: the sidecar does not answer.");
             return UNHEARD;
         }
     }

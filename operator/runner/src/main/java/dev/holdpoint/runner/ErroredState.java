@@ -48,10 +48,11 @@ final class ErroredState {
     private boolean take(StateEndpoint endpoint, byte[] state) {
         try {
             boolean taken = endpoint.takeLeftBehind(state);
-            log.println("left-behind=" + (taken ? "stored" : "refused"));
+            log.println("The engine could not save its last state. The sidecar "
+                    + (taken ? "has stored it." : "cannot make it current."));
             return taken;
         } catch (Unavailable | Stalled e) {
-            log.println("left-behind=kept-here why=\"" + e.getMessage() + "\"");
+            log.println("Cannot store " + FILE + ": " + e.getMessage());
             return false;
         }
     }
@@ -61,11 +62,11 @@ final class ErroredState {
             case UntrustedFiles.Observation.Missing missing -> Optional.of(unreadable(FILE + " is gone"));
             case UntrustedFiles.Observation.Refused refused -> Optional.of(unreadable(refused.why()));
             case UntrustedFiles.Observation.TooLarge tooLarge -> {
-                log.println("left-behind=lost why=\"" + tooLarge.why() + "\"");
+                log.println("The engine's last state is lost: " + tooLarge.why());
                 yield Optional.of(ApplyJudgement.LeftBehind.LOST);
             }
             case UntrustedFiles.Observation.Found gzip -> {
-                log.println("left-behind=" + when + " compressed=" + gzip.content().length);
+                log.println("Storing " + FILE + " as a candidate (" + gzip.content().length + " bytes compressed).");
                 yield keepCandidate(gzip.content()) ? Optional.of(when) : Optional.empty();
             }
         };
@@ -74,17 +75,18 @@ final class ErroredState {
     /** Not by way of the operator: one that was started again during the apply knows this pod no more. */
     private boolean keepCandidate(byte[] gzip) {
         try {
-            log.println("candidate=kept secrets=" + runClient.stubbornly(() -> gate.keepCandidate(gzip)));
+            log.println("Stored the candidate, which `holdpoint state list` shows, in the Secrets "
+                    + runClient.stubbornly(() -> gate.keepCandidate(gzip)));
             return true;
         } catch (Unavailable e) {
-            log.println("candidate=kept-here why=\"" + e.getMessage() + "\"");
+            log.println("Cannot store the candidate yet: " + e.getMessage());
             return false;
         }
     }
 
     /** It may be the only copy of a state: that it is there must not be passed over. */
     private ApplyJudgement.LeftBehind unreadable(String why) {
-        log.println("left-behind=unreadable why=\"" + why + "\"");
+        log.println("Cannot read the engine's last state: " + why);
         return ApplyJudgement.LeftBehind.UNREADABLE;
     }
 }

@@ -25,9 +25,11 @@ final class PlanHandler implements RunHandler {
     private final Assignment assignment;
     private final RetryingRunClient runClient;
     private final EngineFiles files;
+    private final Runnable finishLog;
     private boolean handedOver;
 
-    PlanHandler(RunPaths paths, Engine engine, Assignment assignment, RetryingRunClient runClient) {
+    PlanHandler(RunPaths paths, Engine engine, Assignment assignment, RetryingRunClient runClient, Runnable finishLog) {
+        this.finishLog = finishLog;
         this.paths = paths;
         // one that cannot be read was refused before anything started, and nothing may be left of it
         this.given = ProviderLock.read(assignment.lockFile()) instanceof ProviderLock.Reading.Sound(var lock)
@@ -55,7 +57,12 @@ final class PlanHandler implements RunHandler {
 
     @Override
     public synchronized Reply ended(WrapperResult ended) {
+        // People wait for a plan, so its log follows it. After a failure, the Job may be deleted at once.
+        if (!ended.well()) {
+            finishLog.run();
+        }
         handedOver = handedOver || runClient.deliver(product(ended));
+        finishLog.run();
         return handedOver ? Reply.done() : Reply.wait("nobody took the plan");
     }
 

@@ -63,11 +63,12 @@ final class ProgressReporter {
     }
 
     private boolean published(ApplyProgress progress) {
+        log.println(PodLogText.of(progress));
         try {
             publish.accept(progress);
             return true;
         } catch (RuntimeException e) {
-            log.println("progress=not-written why=\"" + e.getMessage() + "\"");
+            log.println("Cannot report progress; the apply goes on: " + e.getMessage());
             return false;
         }
     }
@@ -77,7 +78,7 @@ final class ProgressReporter {
             return files.progress(ended)
                     .filter(progress -> !progress.resources().isEmpty());
         } catch (RuntimeException e) {
-            log.println("progress=unreadable why=\"" + e.getMessage() + "\"");
+            log.println("Cannot read the progress: " + e.getMessage());
             return Optional.empty();
         }
     }

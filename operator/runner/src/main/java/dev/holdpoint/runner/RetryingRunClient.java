@@ -47,10 +47,10 @@ final class RetryingRunClient {
     boolean deliver(Delivery delivery) {
         try {
             Receipt receipt = patiently(() -> line.deliver(delivery));
-            log.println("delivered=" + delivery.getClass().getSimpleName() + " receipt=" + receipt);
+            log.println(PodLogText.of(receipt));
             return true;
         } catch (Unavailable | Stalled e) {
-            log.println("delivered=none why=\"" + e.getMessage() + "\"");
+            log.println("Cannot deliver the run's result: " + e.getMessage());
             return false;
         }
     }

@@ -5,6 +5,7 @@ import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunClient;
 import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -42,6 +43,7 @@ public final class Sidecar implements AutoCloseable {
     private final Function<Assignment, ApplyGate> gates;
     private LoopbackServer server;
     private RunHandler handler;
+    private RunLogWriter output;
 
     /**
      * What every companion needs.
@@ -49,11 +51,22 @@ public final class Sidecar implements AutoCloseable {
      * @param patience how long it tries to reach whom it needs
      * @param log one line per decision; never contents
      * @param firstProgress time from the start of an apply to its first progress report
+     * @param output takes the engine's output
      */
     public record Parts(
-            RunPaths paths, RunClient line, Engine engine, Duration patience, PrintStream log, Duration firstProgress) {
+            RunPaths paths,
+            RunClient line,
+            Engine engine,
+            Duration patience,
+            PrintStream log,
+            Duration firstProgress,
+            RunLogs.LogSink output) {
         public Parts(RunPaths paths, RunClient line, Engine engine, Duration patience, PrintStream log) {
-            this(paths, line, engine, patience, log, ProgressReporter.FIRST_INTERVAL);
+            this(paths, line, engine, patience, log, ProgressReporter.FIRST_INTERVAL, RunLogs.LogSink.NONE);
+        }
+
+        public Parts storing(RunLogs.LogSink sink) {
+            return new Parts(paths, line, engine, patience, log, firstProgress, sink);
         }
     }
 
@@ -130,7 +143,7 @@ public final class Sidecar implements AutoCloseable {
 
     private void takeUp() throws IOException {
         RunConfig runConfig = RunConfig.read(own(BRIEF));
-        parts.log().println("companion=again kind=" + kind.word());
+        parts.log().println("The sidecar was restarted, and resumes the " + kind.word() + " run.");
         if (runConfig.stop().isEmpty()) {
             boolean opened = kind == RunKind.APPLY && ApplyHandler.wasOpened(parts.paths());
             listen(opened ? whatIsLeft(runConfig) : fetched(), runConfig);
@@ -165,12 +178,17 @@ public final class Sidecar implements AutoCloseable {
     }
 
     private void listen(Assignment assignment, RunConfig runConfig) throws IOException {
+        output = new RunLogWriter(parts);
         handler = switch (kind) {
-            case PLAN -> new PlanHandler(parts.paths(), parts.engine(), assignment, runClient);
+            case PLAN -> new PlanHandler(parts.paths(), parts.engine(), assignment, runClient, output::finish);
             case RENDER -> new RenderHandler(parts.paths(), parts.engine(), assignment.limitSeconds(), runClient);
             case APPLY ->
                 new ApplyHandler(
-                        parts, assignment, new GateAhead(assignment.state(), () -> gates.apply(assignment)), runClient);
+                        parts,
+                        assignment,
+                        new GateAhead(assignment.state(), () -> gates.apply(assignment)),
+                        runClient,
+                        output::finish);
         };
         Path folder = parts.paths().sidecar();
         StateEndpoint endpoint;
@@ -184,11 +202,14 @@ public final class Sidecar implements AutoCloseable {
         if (runConfig.port() == 0) {
             publish(runConfig.withPort(server.port()));
         }
-        parts.log().println("companion=listening kind=" + kind.word());
+        if (kind != RunKind.RENDER) {
+            output.start();
+        }
+        parts.log().println("The sidecar is ready for the " + kind.word() + " run.");
     }
 
     private void stop(String why) throws IOException {
-        parts.log().println("companion=stop why=\"" + why + "\"");
+        parts.log().println("The run will not start: " + why);
         Files.createDirectories(parts.paths().run());
         publish(RunConfig.stop(why));
     }
@@ -214,6 +235,7 @@ public final class Sidecar implements AutoCloseable {
     public void close() {
         if (handler != null) {
             handler.lastChance();
+            output.finish();
         }
         if (server != null) {
             server.close();

@@ -234,6 +234,7 @@ final class TerragruntRun {
 
     /** @param when such as {@code before plan} */
     void hooks(String when) throws IOException, InterruptedException, TerragruntFailure {
+        int number = 0;
         for (UnitManifest.Hook hook : unit.map(UnitManifest::hooks).orElse(List.of())) {
             if (hook.when().equals(when)) {
                 Path in = Files.createDirectories(paths.tree().resolve(hook.folder()));
@@ -245,7 +246,7 @@ final class TerragruntRun {
                                 .map(word -> word.replace(
                                         UnitValue.ROOT, paths.tree().toString()))
                                 .toList(),
-                        EngineFiles.output(paths, "hook"));
+                        EngineOutput.hook(paths, when, ++number));
             }
         }
     }

@@ -61,7 +61,8 @@ class PlanHandlerTest {
                         paths,
                         new TofuEngine(),
                         assignment,
-                        new RetryingRunClient(line, Duration.ofSeconds(1), nowhere))
+                        new RetryingRunClient(line, Duration.ofSeconds(1), nowhere),
+                        () -> {})
                 .ended(WrapperResult.by(phase, 1));
         return delivered.getLast();
     }

@@ -55,7 +55,7 @@ class SidecarReaderTest {
                 .allSatisfy(file -> assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
                         .doesNotContain(READER.secret()));
         assertThat(log.toString(StandardCharsets.UTF_8))
-                .contains("companion=again")
+                .contains("The sidecar was restarted")
                 .doesNotContain(READER.secret());
     }
 

@@ -275,7 +275,7 @@ class SidecarRestartTest {
         RetryingRunClient runClient = new RetryingRunClient(parts.line(), parts.patience(), log);
         Assignment assignment =
                 new Assignment("OpenTofu", "1", "0", "", Map.of(), "0", "", registered, Optional.empty(), 60);
-        handler = new ApplyHandler(parts, assignment, stateStore.fresh(assignment), runClient);
+        handler = new ApplyHandler(parts, assignment, stateStore.fresh(assignment), runClient, () -> {});
         endpoint = new StateEndpoint(handler.store(), PASSWORD, paths.sidecar(), handler::firstRead);
         handler.serveBy(endpoint);
     }

@@ -182,11 +182,12 @@ final class DeletionRules {
                                         "request.operation != 'CREATE'"
                                                 + " || (variables.controller && object.type == 'holdpoint.dev/plan')"
                                                 + " || (variables.controller && object.type == 'holdpoint.dev/outputs' && object.metadata.name.startsWith('outputs-'))"
+                                                + " || (variables.controller && object.type == 'holdpoint.dev/log' && object.metadata.name.startsWith('log-'))"
                                                 + " || (object.type == 'holdpoint.dev/candidate' && object.metadata.name.startsWith('import-') && !request.userInfo.username.startsWith('system:serviceaccount:holdpoint-'))"
                                                 + " || (object.type == 'holdpoint.dev/state' && object.metadata.name.startsWith('"
                                                 + RecoveredStack.SECRET_PREFIX + "') && " + Cel.installer(values) + ")"
                                                 + " || (variables.apply && object.type in ['holdpoint.dev/state',"
-                                                + " 'holdpoint.dev/candidate'])",
+                                                + " 'holdpoint.dev/candidate', 'holdpoint.dev/log'])",
                                         "holdpoint/D7: in holdpoint-state the controller stores plans and apply runs store"
                                                 + " states; people upload states with `holdpoint state import`;"
                                                 + " nobody else stores anything; put yours into a namespace of your own"),
@@ -211,10 +212,10 @@ final class DeletionRules {
                                 ExpiryMarks.notAtCreation(),
                                 new Validation(
                                         "request.operation != 'DELETE' || ((oldObject.?type.orValue('') in"
-                                                + " ['holdpoint.dev/plan', 'holdpoint.dev/candidate'] || "
+                                                + " ['holdpoint.dev/plan', 'holdpoint.dev/candidate', 'holdpoint.dev/log'] || "
                                                 + ExpiryMarks.marked() + ") && "
                                                 + Cel.account("retention") + ")",
-                                        "holdpoint/D7: only retention deletes in holdpoint-state: plans, candidates, and states that"
+                                        "holdpoint/D7: only retention deletes in holdpoint-state: plans, logs, candidates, and states that"
                                                 + " the attestor marked as expired; set stateRetention in a ChangePolicy")))
                 .in(List.of(Cel.STATE));
     }

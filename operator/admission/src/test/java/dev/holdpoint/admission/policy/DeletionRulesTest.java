@@ -80,13 +80,31 @@ class DeletionRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"plan", "candidate"})
+    @ValueSource(strings = {"plan", "candidate", "log"})
     void retention_alone_deletes_what_is_no_state(String type) {
         assertThat(deleteBytes("system:serviceaccount:holdpoint-system:retention", type))
                 .isEmpty();
         assertThat(deleteBytes("system:serviceaccount:holdpoint-system:controller", type))
                 .startsWith("holdpoint/D7");
         assertThat(deleteBytes("installer", type)).startsWith("holdpoint/D7");
+    }
+
+    @Test
+    void logs_are_stored_by_the_controller_and_by_the_apply_run_of_their_stack() {
+        String run = "system:serviceaccount:holdpoint-runs-apply:shop";
+        String controller = "system:serviceaccount:holdpoint-system:controller";
+
+        assertThat(storeLog(controller, "log-shop-plan0a-0")).isEmpty();
+        assertThat(storeLog(run, "log-shop-apply0a-0")).isEmpty();
+        assertThat(storeLog(run, "log-till-apply0a-0")).startsWith("holdpoint/D7");
+        assertThat(storeLog(controller, "state-shop-0a-0")).startsWith("holdpoint/D7");
+        assertThat(storeLog("ben", "log-shop-apply0a-0")).startsWith("holdpoint/D7");
+    }
+
+    private static String storeLog(String who, String name) {
+        String secret = "{metadata: {name: " + name
+                + ", labels: {holdpoint.dev/stack: shop}}, type: holdpoint.dev/log, immutable: true}";
+        return Paper.answer("d7", new Write(who, "secrets", "holdpoint-state", "", secret));
     }
 
     /** Kubernetes takes whatever name a certificate says, and gives that a credential's id too. */

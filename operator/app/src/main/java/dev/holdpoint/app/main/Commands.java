@@ -19,6 +19,7 @@ import dev.holdpoint.cli.check.ReviewCommand;
 import dev.holdpoint.cli.check.ScanCommand;
 import dev.holdpoint.cli.follow.CancelCommand;
 import dev.holdpoint.cli.follow.ListCommand;
+import dev.holdpoint.cli.follow.LogsCommand;
 import dev.holdpoint.cli.follow.StatusCommand;
 import dev.holdpoint.cli.follow.WaitCommand;
 import dev.holdpoint.cli.guard.GuardCommand;
@@ -116,6 +117,11 @@ final class Commands {
         list(Group.PROPOSE, "propose", "Opens a change with the edits of a checkout.", () -> new ProposeCommand());
         list(Group.PROPOSE, "status", "Shows a change's phase, plan and findings.", () -> new StatusCommand());
         list(Group.PROPOSE, "wait", "Waits until a change is applied or cannot go on.", () -> new WaitCommand());
+        list(
+                Group.PROPOSE,
+                "logs",
+                "Prints the engine's output of a change's plan and apply.",
+                () -> new LogsCommand());
         list(Group.PROPOSE, "list", "Lists the open changes.", () -> new ListCommand());
         list(Group.PROPOSE, "cancel", "Withdraws a change that you proposed.", () -> new CancelCommand());
         list(Group.PROPOSE, "output", "Prints the outputs of a stack.", () -> new OutputCommand());

@@ -17,6 +17,7 @@ import dev.holdpoint.kubernetes.KubeGrants;
 import dev.holdpoint.kubernetes.KubeSecrets;
 import dev.holdpoint.kubernetes.KubeSettings;
 import dev.holdpoint.kubernetes.storage.KubePlans;
+import dev.holdpoint.kubernetes.storage.KubeRunLogs;
 import dev.holdpoint.kubernetes.storage.KubeStateStore;
 import dev.holdpoint.kubernetes.storage.PlanShare;
 import dev.holdpoint.ports.Cipher;
@@ -26,6 +27,7 @@ import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.Runs;
 import dev.holdpoint.ports.ServerTime;
 import dev.holdpoint.ports.SteadyClock;
@@ -146,6 +148,10 @@ public final class Adapters {
                 new KubeAdmissionHealth(client, Clock.systemUTC()),
                 new KubeSecrets(client, cipher),
                 Optional.empty());
+    }
+
+    RunLogs logs() {
+        return new KubeRunLogs(client, cipher);
     }
 
     PendingSettings pendingSettings() {

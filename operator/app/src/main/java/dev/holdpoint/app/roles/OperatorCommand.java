@@ -7,8 +7,10 @@ import dev.holdpoint.controller.ControllerWiring;
 import dev.holdpoint.git.RecentRefs;
 import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.runs.PlanLogRunApi;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -38,7 +40,10 @@ public final class OperatorCommand extends RoleCommand {
     Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials) {
         ControllerWiring controller =
                 new ControllerWiring(parts, files.signer(RoleFiles.KEY), Installation.concurrentPlans(System.getenv()));
-        ReaderRunApi desk = ReaderRunApi.of(controller.desk(), parts, credentials);
+        RunApi desk = new PlanLogRunApi(
+                ReaderRunApi.of(controller.desk(), parts, credentials),
+                adapters.logs(),
+                controller.reconciler().changes()::byUid);
         return new Working(
                 Map.of("changes", controller.reconciler(), "pull-requests", controller.pullRequests()),
                 controller.ports(),

@@ -7,12 +7,16 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.RefScope;
+import dev.holdpoint.kubernetes.storage.KubeRunLogs;
 import dev.holdpoint.kubernetes.storage.PlanShare;
+import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunClient;
+import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.providercache.PackageRunClient;
@@ -30,6 +34,7 @@ import java.util.Optional;
 /** The {@link RunDependencies} of a real run pod, configured by the environment variables of its Job. */
 public final class PodDependencies implements RunDependencies {
     private final Map<String, String> environment;
+    private KubernetesClient client;
 
     public PodDependencies(Map<String, String> environment) {
         this.environment = environment;
@@ -40,22 +45,46 @@ public final class PodDependencies implements RunDependencies {
         return PackageRunClient.around(new ToolsCheck(RunApiClient.of(environment), environment), paths, environment);
     }
 
-    /** Its client lives as long as the pod. */
+    /** Made at first use, and never closed: it lives as long as the pod. */
+    private synchronized KubernetesClient client() {
+        if (client == null) {
+            client = new KubernetesClientBuilder()
+                    .withHttpClientFactory(new JdkHttpClientFactory())
+                    .build();
+        }
+        return client;
+    }
+
+    private Cipher cipher() {
+        return HybridCipher.toward(Installation.value(environment, Installation.STATES_KEY));
+    }
+
+    @Override
+    public RunLogs.LogSink applyLog() {
+        RunLogs.LogId log = new RunLogs.LogId(
+                value(RunLabels.STACK_ENV),
+                value(RunLabels.CHANGE_UID_ENV),
+                Integer.parseInt(value(RunLabels.ROUND_ENV)),
+                RunKind.APPLY,
+                1);
+        System.err.println(
+                "Applying round " + log.round() + " of " + value(RunLabels.CHANGE_ENV) + " to the stack " + log.stack()
+                        + ". For the engine's output, run: holdpoint logs " + value(RunLabels.CHANGE_ENV) + " -f");
+        return (part, text) -> new KubeRunLogs(client(), cipher()).store(log, part, text);
+    }
+
     @Override
     public ApplyGate gate(RunPaths paths, Assignment assignment) {
-        KubernetesClient client = new KubernetesClientBuilder()
-                .withHttpClientFactory(new JdkHttpClientFactory())
-                .build();
         String[] change = value(RunLabels.CHANGE_ENV).split("/", 2);
         Adapters adapters = new Adapters(
-                client,
+                client(),
                 Sha256.parse(value(Installation.ROSTER_PIN)),
                 git(
                         new ReaderLogin(assignment.reader(), this::currentReader, System::nanoTime),
                         paths,
                         change[0],
                         change[1]),
-                HybridCipher.toward(Installation.value(environment, Installation.STATES_KEY)),
+                cipher(),
                 // It stores none.
                 PlanShare.of(0));
         return GateWiring.gate(

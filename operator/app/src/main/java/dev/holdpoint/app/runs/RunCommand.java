@@ -1,7 +1,9 @@
 package dev.holdpoint.app.runs;
 
 import dev.holdpoint.app.process.ServerLimits;
+import dev.holdpoint.ports.RunClient;
 import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.review.engine.TofuEngine;
 import dev.holdpoint.runner.EngineRun;
@@ -89,9 +91,15 @@ public final class RunCommand implements Callable<Integer> {
     private int sidecar(RunPaths paths) throws IOException, InterruptedException {
         ServerLimits.set();
         RunDependencies adapters = parts.get();
+        RunClient line = adapters.line(paths);
+        RunLogs.LogSink output = switch (kind) {
+            case PLAN -> line::deliverLog;
+            case RENDER -> RunLogs.LogSink.NONE;
+            case APPLY -> adapters.applyLog();
+        };
         Sidecar sidecar = new Sidecar(
                 kind,
-                new Sidecar.Parts(paths, adapters.line(paths), new TofuEngine(), PATIENCE, System.err),
+                new Sidecar.Parts(paths, line, new TofuEngine(), PATIENCE, System.err).storing(output),
                 assignment -> adapters.gate(paths, assignment));
         sidecar.start();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(sidecar::close));

@@ -2,6 +2,7 @@ package dev.holdpoint.app.runs;
 
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunClient;
+import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.runner.ApplyGate;
 
@@ -12,6 +13,9 @@ import dev.holdpoint.runner.ApplyGate;
 public interface RunDependencies {
     /** The line to the role that started the run. */
     RunClient line(RunPaths paths);
+
+    /** Where an apply run stores its log. */
+    RunLogs.LogSink applyLog();
 
     /** What an apply run must pass before its engine starts. */
     ApplyGate gate(RunPaths paths, Assignment assignment);

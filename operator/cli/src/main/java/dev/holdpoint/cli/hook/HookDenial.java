@@ -14,6 +14,7 @@ record HookDenial(Kind kind, String subject) {
         DELETE,
         CLUSTER,
         PERSON,
+        FULL_LOG,
         UNKNOWN_SUBCOMMAND,
         UNREADABLE
     }
@@ -26,7 +27,7 @@ record HookDenial(Kind kind, String subject) {
     boolean allowsException() {
         return switch (kind) {
             case CHANGE, STATE, STATE_FILE, TASK, DELETE, CLUSTER -> true;
-            case PERSON, UNKNOWN_SUBCOMMAND, UNREADABLE -> false;
+            case PERSON, FULL_LOG, UNKNOWN_SUBCOMMAND, UNREADABLE -> false;
         };
     }
 
@@ -53,6 +54,8 @@ record HookDenial(Kind kind, String subject) {
                 denied
                         + "only a person may do this. Tell the user what is needed, give them the URL of the pull request"
                         + " if there is one, and wait for their decision.";
+            case FULL_LOG ->
+                denied + "the full log can contain secrets. Add `--redacted`, or call the MCP tool `get_change_log`.";
             case UNKNOWN_SUBCOMMAND ->
                 denied + "its subcommand comes from a variable or another command, so the hook cannot tell whether it"
                         + " changes infrastructure. Write the subcommand out. To make a change, run"

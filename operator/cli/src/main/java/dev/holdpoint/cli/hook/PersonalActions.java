@@ -53,6 +53,9 @@ final class PersonalActions {
         if (verb.equals("install") && arguments.has("--dry-run")) {
             return Optional.empty();
         }
+        if (verb.equals("logs") && !arguments.has("--redacted", "--help", "-h")) {
+            return deny(Kind.FULL_LOG, "holdpoint", verb);
+        }
         boolean unlocks = both.equals("state unlock")
                 && (arguments.value("--fence").isPresent() || arguments.has("--force", "--cancel"));
         if (unlocks || PEOPLE_ONLY.contains(both)) {

@@ -31,12 +31,14 @@ public record StorageUsage(long budget, Map<Kind, Long> taken, Map<String, Long>
         Map<String, Long> stacks = new TreeMap<>();
         for (StoredSecret piece : pieces) {
             taken.merge(piece.kind(), piece.bytes() + OBJECT, Long::sum);
-            piece.stack().ifPresent(stack -> stacks.merge(stack, piece.bytes() + OBJECT, Long::sum));
+            piece.stack()
+                    .filter(stack -> piece.kind() != Kind.LOG)
+                    .ifPresent(stack -> stacks.merge(stack, piece.bytes() + OBJECT, Long::sum));
         }
         return new StorageUsage(budget, taken, stacks);
     }
 
-    /** As {@code 171 of 200 MB (states 160, candidates 0, plans 11)}. */
+    /** As {@code 171 of 200 MB (states 160, candidates 0, plans 10, logs 1)}. */
     public String words() {
         long all = taken.values().stream().mapToLong(Long::longValue).sum();
         return megabytes(all) + " of " + megabytes(budget) + " MB ("

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param version see {@code PlanObservation.version}
  * @param bytes its size in etcd
- * @param changeUid the change whose plan it is a part of
+ * @param changeUid the change whose plan or log it is a part of
  * @param stack the stack whose state it is a part of
  * @param expiredAtFence the attestor's mark on a part of an expired state version
  */
@@ -39,7 +39,8 @@ public record StoredSecret(
     public enum Kind {
         STATE("state"),
         CANDIDATE("candidate"),
-        PLAN("plan");
+        PLAN("plan"),
+        LOG("log");
 
         private final String word;
 

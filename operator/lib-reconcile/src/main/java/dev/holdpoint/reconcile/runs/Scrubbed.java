@@ -21,6 +21,7 @@ public final class Scrubbed {
             case Delivery.Failed failed -> new Delivery.Failed(scrub.apply(failed.why()));
             case Delivery.Stalled stalled -> new Delivery.Stalled(scrub.apply(stalled.why()));
             case Delivery.TimedOut timedOut -> timedOut;
+            case Delivery.LogPart part -> throw new IllegalArgumentException("a log is never published");
             case Delivery.Plan plan -> plan;
             case Delivery.Rendered rendered -> rendered;
         };

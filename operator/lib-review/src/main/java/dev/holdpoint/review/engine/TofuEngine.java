@@ -175,6 +175,11 @@ public final class TofuEngine implements Engine {
     }
 
     @Override
+    public String logText(String line) {
+        return EngineLogText.of(line);
+    }
+
+    @Override
     public Set<String> managed(byte[] state) {
         return switch (StateJson.read(state)) {
             case StateReading.Sound(var sound) -> sound.managed();

@@ -8,6 +8,7 @@ import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.Diagnostic;
 import dev.holdpoint.ports.RunInputs;
+import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.SecretValues;
 import dev.holdpoint.ports.UpstreamStates;
 import java.io.IOException;
@@ -54,6 +55,7 @@ final class Wire {
     private static final int KEPT = 10;
 
     private static final int TIMED_OUT = 11;
+    private static final int LOG_PART = 12;
 
     private Wire() {}
 
@@ -221,6 +223,12 @@ final class Wire {
             case Delivery.Unplanned(var diagnostics) -> write(diagnostics, new FrameWriter(out, UNPLANNED));
             case Delivery.Failed(var why) -> words(out, FAILED, why);
             case Delivery.Stalled(var why) -> words(out, STALLED, why);
+            case Delivery.LogPart(var part, var text) -> {
+                FrameWriter frame = new FrameWriter(out, LOG_PART);
+                frame.number(part);
+                frame.bytes(text);
+                frame.end();
+            }
             case Delivery.TimedOut(var seconds) -> {
                 FrameWriter frame = new FrameWriter(out, TIMED_OUT);
                 frame.number(seconds);
@@ -245,6 +253,7 @@ final class Wire {
             case Delivery.Failed(var why) -> 0;
             case Delivery.Stalled(var why) -> 0;
             case Delivery.TimedOut(var seconds) -> 0;
+            case Delivery.LogPart(var part, var text) -> text.length;
         };
     }
 
@@ -275,6 +284,8 @@ final class Wire {
             case UNPLANNED -> new Delivery.Unplanned(diagnostics(frame));
             case FAILED -> new Delivery.Failed(frame.text(MAX_WORD));
             case STALLED -> new Delivery.Stalled(frame.text(MAX_WORD));
+            case LOG_PART ->
+                new Delivery.LogPart(frame.upTo(RunLogs.MAX_PARTS - 1), frame.bytes(RunLogs.MAX_PART_BYTES));
             case TIMED_OUT -> new Delivery.TimedOut(frame.upTo(MAX_SECONDS));
             default -> throw new MalformedMessage("this is no delivery");
         };

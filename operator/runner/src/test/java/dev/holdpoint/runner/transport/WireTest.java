@@ -129,7 +129,10 @@ class WireTest {
                 .toList();
         for (Delivery delivery : List.of(
                 new Delivery.Plan(bytes, text),
-                new Delivery.Rendered(bytes), new Delivery.TimedOut(1800), new Delivery.Rejected(diagnostics),
+                new Delivery.Rendered(bytes),
+                new Delivery.TimedOut(1800),
+                new Delivery.LogPart(7, bytes),
+                new Delivery.Rejected(diagnostics),
                 new Delivery.Unplanned(diagnostics),
                 new Delivery.Failed(text.substring(0, Math.min(text.length(), 1000))),
                 new Delivery.Stalled(text.substring(0, Math.min(text.length(), 1000))))) {
