@@ -437,6 +437,49 @@ spec:
               reason: FieldValueForbidden
           status:
             properties:
+              check:
+                description: "On an InfrastructureStack only: the latest result of holdpoint doctor --stack."
+                properties:
+                  checkedAt:
+                    description: "When the check ended, in RFC 3339."
+                    maxLength: 40
+                    type: string
+                  request:
+                    description: The value of the annotation holdpoint.dev/check-requested that this answers.
+                    maxLength: 64
+                    type: string
+                  results:
+                    description: One entry for each test.
+                    items:
+                      properties:
+                        message:
+                          description: "What was tried, and what happened."
+                          maxLength: 1024
+                          type: string
+                        outcome:
+                          description: "Unprotected means that changes work, with less protection."
+                          enum:
+                          - Failed
+                          - Passed
+                          - Unprotected
+                          - Warning
+                          type: string
+                        remedy:
+                          description: "What to do, unless the test passed."
+                          maxLength: 1024
+                          type: string
+                      required:
+                      - message
+                      - outcome
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - checkedAt
+                - request
+                - results
+                type: object
               conditions:
                 description: Conditions that follow kstatus. Ready means that the settings are in force.
                 items:

@@ -33,14 +33,6 @@ final class RunLogTest {
     /** No pattern and no mark of the engine says that this is a secret. */
     private static final String SECRET = "correct horse battery";
 
-    private static final String PRINTS = """
-            resource "terraform_data" "prints" {
-              provisioner "local-exec" {
-                command = "cat %s; for i in $(seq 1800); do [ -e %s ] && exit 3; sleep 0.1; done"
-              }
-            }
-            """;
-
     @TempDir
     Path folder;
 
@@ -51,7 +43,13 @@ final class RunLogTest {
                 Files.writeString(folder.resolve("states"), CipherKeys.OPENSSL).toString();
         try (RealEngineShop shop = new RealEngineShop(folder)) {
             shop.ask(RealEngineShop.newFile(
-                    PRINTS.formatted(Files.writeString(folder.resolve("password"), SECRET + "\n"), leave)));
+                    """
+            resource "terraform_data" "prints" {
+              provisioner "local-exec" {
+                command = "cat %s; for i in $(seq 1800); do [ -e %s ] && exit 3; sleep 0.1; done"
+              }
+            }
+            """.formatted(Files.writeString(folder.resolve("password"), SECRET + "\n"), leave)));
             RunLogs logs = new KubeRunLogs(shop.world.kube.client(), HybridCipher.toward(CipherKeys.PUBLIC));
             String uid = shop.roles.change().getMetadata().getUid();
             shop.output =

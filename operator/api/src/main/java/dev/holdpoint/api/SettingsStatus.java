@@ -26,6 +26,9 @@ public class SettingsStatus {
     @JsonPropertyDescription("On an InfrastructureStack with spec.drift only: the latest drift check.")
     public DriftStatus drift;
 
+    @JsonPropertyDescription("On an InfrastructureStack only: the latest result of holdpoint doctor --stack.")
+    public StackCheckStatus check;
+
     @Size(max = 8)
     @JsonPropertyDescription(
             "On an InfrastructureStack only: the notifications that were sent about it, so that none is repeated.")

@@ -103,6 +103,7 @@ final class ArchitectureRules {
                         "cli..",
                         "ports..",
                         "mcp..",
+                        "runner.check",
                         "review.engine..",
                         "review.catalog..",
                         "review.cel..",

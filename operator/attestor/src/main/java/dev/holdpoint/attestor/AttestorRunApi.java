@@ -78,6 +78,9 @@ final class AttestorRunApi implements RunApi {
             case Delivery.LogPart other -> {
                 return Receipt.UNWANTED;
             }
+            case Delivery.Checked other -> {
+                return Receipt.UNWANTED;
+            }
             case Delivery.Plan other -> {
                 return Receipt.UNWANTED;
             }

@@ -221,6 +221,7 @@ final class ControllerRunApi implements RunApi {
             case Delivery.Stalled stalled -> note(pod, change.get(), stalled);
             case Delivery.TimedOut timedOut -> note(pod, change.get(), timedOut);
             case Delivery.LogPart part -> Receipt.UNWANTED;
+            case Delivery.Checked checked -> Receipt.UNWANTED;
         };
         // A tree and a change each, as large as an agent made them.
         given.forget(pod.job());

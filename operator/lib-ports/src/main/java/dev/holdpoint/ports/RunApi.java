@@ -305,6 +305,9 @@ public interface RunApi {
         /** The run failed for another reason than the configuration; trying again may help. */
         record Failed(String why) implements Delivery {}
 
+        /** The results of a check run: see {@link StackCheck}. */
+        record Checked(byte[] report) implements Delivery {}
+
         /** A part of a plan run's log, unredacted: see {@link RunLogs}. */
         record LogPart(int part, byte[] text) implements Delivery {}
 

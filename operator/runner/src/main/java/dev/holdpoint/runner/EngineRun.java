@@ -3,6 +3,8 @@ package dev.holdpoint.runner;
 import dev.holdpoint.ports.Engine;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.StackCheck;
+import dev.holdpoint.runner.check.ConnectionCheck;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -151,6 +153,9 @@ public final class EngineRun {
 
     private WrapperResult work(RunKind kind, boolean render, Told told) throws IOException, InterruptedException {
         RunConfig runConfig = told.runConfig();
+        if (kind == RunKind.PLAN && StackCheck.isAsked(runConfig.environment())) {
+            return check(runConfig);
+        }
         boolean apply = kind == RunKind.APPLY && !render;
         if (apply) {
             RunHandler.Reply leave = leave(told.sidecar());
@@ -179,6 +184,13 @@ public final class EngineRun {
             applying = apply;
             return apply ? commands.apply(prepared) : commands.plan(prepared);
         }
+    }
+
+    private WrapperResult check(RunConfig runConfig) throws IOException, InterruptedException {
+        Map<String, String> variables = new HashMap<>(runConfig.environment());
+        variables.putAll(OutboundVariables.write(container, paths.scratch()));
+        Files.write(EngineFiles.output(paths, "check"), StackCheck.encode(new ConnectionCheck(paths, variables).run()));
+        return WrapperResult.by(EngineCommands.PLAN, 0);
     }
 
     private EngineBinary brought() {

@@ -9,6 +9,7 @@ import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.Diagnostic;
 import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.StackCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +76,12 @@ final class PlanHandler implements RunHandler {
     }
 
     private Delivery product(WrapperResult ended) {
+        if (StackCheck.isAsked(assignment.environment())) {
+            return files.read(EngineFiles.output(paths, "check"), StackCheck.MAX_REPORT)
+                            instanceof UntrustedFiles.Observation.Found(var report)
+                    ? new Delivery.Checked(report)
+                    : new Delivery.Failed("the check wrote no report");
+        }
         if (ended.stalled()) {
             return new Delivery.Stalled(ended.text());
         }

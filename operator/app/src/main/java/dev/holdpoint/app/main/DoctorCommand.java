@@ -7,6 +7,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.DoctorChecks;
 import dev.holdpoint.cli.doctor.DoctorReport;
 import dev.holdpoint.cli.doctor.OwnAccess;
+import dev.holdpoint.cli.doctor.StackFindings;
 import dev.holdpoint.cli.workstation.Login;
 import dev.holdpoint.cli.workstation.Workstation;
 import dev.holdpoint.core.approval.Roster;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Spec;
         name = "doctor",
         mixinStandardHelpOptions = true,
         description =
-                "Checks an installation, and lists what is broken and what to do before production. It changes nothing.",
+                "Checks an installation, and lists what is broken and what to do before production. It changes no settings and no infrastructure.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:nothing is broken", "5:the cluster does not answer", "6:an administrator must act"})
 final class DoctorCommand implements Callable<Integer> {
@@ -53,6 +54,13 @@ final class DoctorCommand implements Callable<Integer> {
             names = "--strict",
             description = "also fail for the steps before production; implied once a policy pins the release")
     private boolean strict;
+
+    @Option(
+            names = "--stack",
+            paramLabel = "NAME",
+            description =
+                    "check one stack instead, with a run that tests DNS, the forge, the registry, the plan's cloud sign-in and NetworkPolicies")
+    private String stack;
 
     @ArgGroup(exclusive = false)
     private Here here;
@@ -105,10 +113,15 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     private int examine() {
+        if (stack != null && here != null) {
+            throw new UserError(Exit.BAD_INPUT, "pass either --stack or --workstation");
+        }
         try (KubernetesClient client = client()) {
             DoctorChecks checks = new DoctorChecks(client, Clock.systemUTC());
             DoctorReport report = here == null
-                    ? new DoctorReport(checks.findings(), strict || checks.pinsRelease())
+                    ? new DoctorReport(
+                            stack == null ? checks.findings() : StackFindings.of(client, stack, this::progress),
+                            strict || checks.pinsRelease())
                     : new DoctorReport(workstation(client), true);
             if (results.areJson()) {
                 results.print(Answer.of(report));
@@ -125,6 +138,11 @@ final class DoctorCommand implements Callable<Integer> {
             spec.commandLine().getErr().println(e.getMessage());
             return Exit.STALLED;
         }
+    }
+
+    private void progress(String line) {
+        spec.commandLine().getErr().println(line);
+        spec.commandLine().getErr().flush();
     }
 
     private List<DoctorChecks.Finding> workstation(KubernetesClient client) {

@@ -10,6 +10,7 @@ import dev.holdpoint.app.process.FatalErrorHandler;
 import dev.holdpoint.app.process.HealthServer;
 import dev.holdpoint.app.process.ServerLimits;
 import dev.holdpoint.app.process.SpareHeap;
+import dev.holdpoint.controller.check.StackChecker;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.ApiServerTime;
 import dev.holdpoint.kubernetes.OutlineLists;
@@ -18,15 +19,18 @@ import dev.holdpoint.kubernetes.runs.KubeRuns;
 import dev.holdpoint.kubernetes.runs.OwnJobs;
 import dev.holdpoint.kubernetes.storage.PlanShare;
 import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.ProviderCache;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.ports.ServerTime;
+import dev.holdpoint.ports.Sleeper;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.SteadyClock;
 import dev.holdpoint.providercache.CacheClient;
 import dev.holdpoint.providercache.CacheServer;
 import dev.holdpoint.reconcile.ChangeReconciler;
+import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.PrunedItemStore;
 import dev.holdpoint.reconcile.RoleDependencies;
@@ -141,6 +145,7 @@ public abstract class RoleCommand implements Callable<Integer> {
         try (RunApiServer handover = new RunApiServer(DESK, Instant.now());
                 RoleInformers informers = new RoleInformers(client, asker)) {
             RunEndpoint desk = handover.desk(asker, podField("POD_IP", "status.podIP"));
+            ProviderCache cache = new CacheClient(CacheServer.PORT, credentials::downloads);
             OwnJobs own = new OwnJobs();
             RoleForges adapted = new RoleForges(credentials);
             PollPace pace = new PollPace(System.getenv(), adapted::isRateLimitLow, new SteadyClock());
@@ -151,14 +156,13 @@ public abstract class RoleCommand implements Callable<Integer> {
                     .with(adapted)
                     .with(informers.settings());
             Working working = assemble(parts, adapters, files, credentials);
+            Changes changes = working.changes().changes();
+            StackChecker checks = new StackChecker(
+                    parts, changes, cache, "//" + desk.address().getHost() + ":" + PROBES, Sleeper.REAL);
             // It answers only the Jobs that this process started, and a standby starts none.
             handover.serve(
                     new KubePodProof(client, desk, own),
-                    new ProviderRunApi(
-                            working.desk(),
-                            new CacheClient(CacheServer.PORT, credentials::downloads),
-                            working.ports(),
-                            working.changes().changes()));
+                    checks.before(new ProviderRunApi(working.desk(), cache, working.ports(), changes)));
             working.watch().follow(pace);
             Runnable delivered = () -> {
                 pace.delivered();
@@ -181,7 +185,8 @@ public abstract class RoleCommand implements Callable<Integer> {
                     forges.lead();
                     metrics.leading();
                     if (asker.equals(RunEndpoint.OPERATOR)) {
-                        notifications.start(parts, working.changes().changes(), files.decryption());
+                        notifications.start(parts, changes, files.decryption());
+                        Thread.ofPlatform().daemon().name("stack-checks").start(checks);
                         metrics.drift(() -> parts.lister().list(InfrastructureStack.class));
                         metrics.inventory(
                                 working.changes()::known, () -> parts.lister().list(StackState.class));

@@ -24,6 +24,7 @@ import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.runner.ToolsCheck;
 import dev.holdpoint.runner.gate.GateSubject;
 import dev.holdpoint.runner.gate.GateWiring;
+import dev.holdpoint.runner.transport.DnsHint;
 import dev.holdpoint.runner.transport.RunApiClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -42,7 +43,8 @@ public final class PodDependencies implements RunDependencies {
 
     @Override
     public RunClient line(RunPaths paths) {
-        return PackageRunClient.around(new ToolsCheck(RunApiClient.of(environment), environment), paths, environment);
+        return PackageRunClient.around(
+                new ToolsCheck(new DnsHint(RunApiClient.of(environment)), environment), paths, environment);
     }
 
     /** Made at first use, and never closed: it lives as long as the pod. */

@@ -80,10 +80,12 @@ public final class DoctorChecks {
                 client, RuleText.chosen(policies, Profile.API).getOrDefault("mutator", "")));
         canary(all);
         release(all);
-        deployments(all);
+        all.add(readiness(client, "operator"));
+        all.add(readiness(client, "attestor"));
         stateStore(all);
         KubeFailure.of("read the settings", () -> all.addAll(SettingsFindings.of(client)));
         all.addAll(CopyFindings.of(client));
+        all.addAll(VpcCniFindings.of(client));
         forges(all);
         readers(all);
         return all;
@@ -188,21 +190,17 @@ public final class DoctorChecks {
         }
     }
 
-    private void deployments(List<Finding> all) {
-        for (String name : List.of("operator", "attestor")) {
-            boolean ready = deployment(name)
-                    .map(Deployment::getStatus)
-                    .map(DeploymentStatus::getReadyReplicas)
-                    .filter(replicas -> replicas > 0)
-                    .isPresent();
-            all.add(
-                    ready
-                            ? Finding.well("the " + name + " is ready")
-                            : Finding.ill(
-                                    "the " + name + " is not ready",
-                                    "kubectl describe pods -n " + Namespaces.SYSTEM + " -l app.kubernetes.io/name="
-                                            + name));
-        }
+    static Finding readiness(KubernetesClient client, String name) {
+        boolean ready = deployment(client, name)
+                .map(Deployment::getStatus)
+                .map(DeploymentStatus::getReadyReplicas)
+                .filter(replicas -> replicas > 0)
+                .isPresent();
+        return ready
+                ? Finding.well("the " + name + " is ready")
+                : Finding.ill(
+                        "the " + name + " is not ready",
+                        "kubectl describe pods -n " + Namespaces.SYSTEM + " -l app.kubernetes.io/name=" + name);
     }
 
     private void stateStore(List<Finding> all) {
@@ -223,7 +221,7 @@ public final class DoctorChecks {
                                         + " or split the largest stack"));
     }
 
-    private Optional<Deployment> deployment(String name) {
+    private static Optional<Deployment> deployment(KubernetesClient client, String name) {
         return Optional.ofNullable(KubeFailure.of(
                 "read the Deployment " + name,
                 () -> client.apps()
@@ -245,7 +243,7 @@ public final class DoctorChecks {
 
     /** A read passes no gate: whoever is in these lists holds what the Secrets hold. */
     private void readers(List<Finding> all) {
-        boolean closed = deployment("operator").stream()
+        boolean closed = deployment(client, "operator").stream()
                 .flatMap(operator -> operator.getSpec().getTemplate().getSpec().getContainers().stream())
                 .flatMap(container -> container.getEnv().stream())
                 .anyMatch(one -> one.getName().equals(Installation.KEYS)

@@ -163,7 +163,7 @@ final class DriftCheck implements RunApi {
             case RENDER -> !(delivery instanceof Delivery.Plan);
             case APPLY -> false;
         };
-        if (!fits) {
+        if (!fits || delivery instanceof Delivery.LogPart) {
             return Receipt.UNWANTED;
         }
         if (delivery instanceof Delivery.Plan || delivery instanceof Delivery.Rendered) {

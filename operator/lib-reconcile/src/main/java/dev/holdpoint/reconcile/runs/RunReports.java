@@ -173,6 +173,7 @@ public final class RunReports {
                 case RunApi.Delivery.Stalled stalled ->
                     vanished(run, "the settings it could not work with are other ones now", now);
                 case RunApi.Delivery.LogPart part -> ending(run, settings, now);
+                case RunApi.Delivery.Checked checked -> ending(run, settings, now);
                 case RunApi.Delivery.Plan plan -> ending(run, settings, now);
                 case RunApi.Delivery.Rendered rendered -> ending(run, settings, now);
             };

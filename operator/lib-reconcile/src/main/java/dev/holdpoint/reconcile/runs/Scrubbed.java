@@ -22,6 +22,7 @@ public final class Scrubbed {
             case Delivery.Stalled stalled -> new Delivery.Stalled(scrub.apply(stalled.why()));
             case Delivery.TimedOut timedOut -> timedOut;
             case Delivery.LogPart part -> throw new IllegalArgumentException("a log is never published");
+            case Delivery.Checked checked -> checked;
             case Delivery.Plan plan -> plan;
             case Delivery.Rendered rendered -> rendered;
         };

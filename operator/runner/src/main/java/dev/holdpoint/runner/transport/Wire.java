@@ -10,6 +10,7 @@ import dev.holdpoint.ports.RunApi.Diagnostic;
 import dev.holdpoint.ports.RunInputs;
 import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.SecretValues;
+import dev.holdpoint.ports.StackCheck;
 import dev.holdpoint.ports.UpstreamStates;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,6 +57,7 @@ final class Wire {
 
     private static final int TIMED_OUT = 11;
     private static final int LOG_PART = 12;
+    private static final int CHECKED = 13;
 
     private Wire() {}
 
@@ -219,6 +221,7 @@ final class Wire {
                 frame.end();
             }
             case Delivery.Rendered(var json) -> blob(out, RENDERED, json);
+            case Delivery.Checked(var report) -> blob(out, CHECKED, report);
             case Delivery.Rejected(var diagnostics) -> write(diagnostics, new FrameWriter(out, REJECTED));
             case Delivery.Unplanned(var diagnostics) -> write(diagnostics, new FrameWriter(out, UNPLANNED));
             case Delivery.Failed(var why) -> words(out, FAILED, why);
@@ -253,6 +256,7 @@ final class Wire {
             case Delivery.Failed(var why) -> 0;
             case Delivery.Stalled(var why) -> 0;
             case Delivery.TimedOut(var seconds) -> 0;
+            case Delivery.Checked(var report) -> report.length;
             case Delivery.LogPart(var part, var text) -> text.length;
         };
     }
@@ -286,6 +290,7 @@ final class Wire {
             case STALLED -> new Delivery.Stalled(frame.text(MAX_WORD));
             case LOG_PART ->
                 new Delivery.LogPart(frame.upTo(RunLogs.MAX_PARTS - 1), frame.bytes(RunLogs.MAX_PART_BYTES));
+            case CHECKED -> new Delivery.Checked(frame.bytes(StackCheck.MAX_REPORT));
             case TIMED_OUT -> new Delivery.TimedOut(frame.upTo(MAX_SECONDS));
             default -> throw new MalformedMessage("this is no delivery");
         };

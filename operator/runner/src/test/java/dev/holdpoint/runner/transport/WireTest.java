@@ -131,6 +131,7 @@ class WireTest {
                 new Delivery.Plan(bytes, text),
                 new Delivery.Rendered(bytes),
                 new Delivery.TimedOut(1800),
+                new Delivery.Checked(bytes),
                 new Delivery.LogPart(7, bytes),
                 new Delivery.Rejected(diagnostics),
                 new Delivery.Unplanned(diagnostics),

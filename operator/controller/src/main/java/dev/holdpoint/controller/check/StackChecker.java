@@ -1,0 +1,192 @@
+package dev.holdpoint.controller.check;
+
+import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.CheckResult;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.api.StackCheckStatus;
+import dev.holdpoint.ports.ProviderCache;
+import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.Sleeper;
+import dev.holdpoint.ports.StackCheck;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks each stack that has a new request in its annotation, one at a time, and writes the result to {@code status.check}. As in a
+ * drift check, the run belongs to a change that exists only in memory. After a restart, an unanswered request is checked again.
+ */
+public final class StackChecker implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(StackChecker.class);
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
+    private static final int WRITE_ATTEMPTS = 5;
+
+    private final RoleDependencies parts;
+    private final Ports ports;
+    private final Changes changes;
+    private final ProviderCache cache;
+    private final String blocked;
+    private final Sleeper sleeper;
+    private final Map<String, CheckRun> running = new ConcurrentHashMap<>();
+
+    /** The last request by stack UID, because the informer may not show the answer yet. */
+    private final Map<String, String> answered = new HashMap<>();
+
+    /** @param blocked see {@link StackCheck#BLOCKED} */
+    public StackChecker(RoleDependencies parts, Changes changes, ProviderCache cache, String blocked, Sleeper sleeper) {
+        this.parts = parts;
+        this.ports = parts.ports();
+        this.changes = changes;
+        this.cache = cache;
+        this.blocked = blocked;
+        this.sleeper = sleeper;
+    }
+
+    /** Runs until interrupted. While nothing is requested, it reads only the informer. */
+    @Override
+    public void run() {
+        try {
+            while (true) {
+                try {
+                    answerRequests();
+                    sleeper.sleep(POLL);
+                } catch (RuntimeException e) {
+                    LOG.warn("stack checks are tried again in a minute: {}", e.toString());
+                    sleeper.sleep(AFTER_FAILURE);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns when each request has its result. */
+    public void answerRequests() throws InterruptedException {
+        for (InfrastructureStack stack : parts.lister().list(InfrastructureStack.class)) {
+            String uid = stack.getMetadata().getUid();
+            Optional<String> request = StackCheck.request(stack).filter(it -> !it.equals(answered.get(uid)));
+            if (request.isPresent() && StackCheck.answer(stack).isEmpty()) {
+                String name = stack.getMetadata().getName();
+                write(name, request.get(), check(name));
+                answered.put(uid, request.get());
+            }
+        }
+    }
+
+    private List<CheckResult> check(String stack) throws InterruptedException {
+        InfrastructureChange unstored = new InfrastructureChange();
+        unstored.getMetadata().setNamespace("doctor");
+        unstored.getMetadata().setName(stack);
+        unstored.getMetadata().setUid(UUID.randomUUID().toString());
+        unstored.setSpec(new ChangeSpec());
+        unstored.getSpec().stacks = List.of(stack);
+        try {
+            return switch (new ChangeContextLoader(ports).of(unstored)) {
+                case ChangeContextLoader.Found.Missing missing -> notChecked(missing.why());
+                case ChangeContextLoader.Found.Set(var context) -> check(context);
+            };
+        } catch (Unavailable | Stalled e) {
+            return notChecked(e.getMessage());
+        } catch (RuntimeException e) {
+            // Its message is not redacted, so it stays out of the status.
+            LOG.error("stack={} check failed", stack, e);
+            return notChecked(e.getClass().getSimpleName() + "; see the operator's log");
+        }
+    }
+
+    private static List<CheckResult> notChecked(String why) {
+        return List.of(StackCheck.failed(
+                "the operator cannot run the check, or a plan: " + why,
+                "`holdpoint doctor` checks the installation and its settings"));
+    }
+
+    private List<CheckResult> check(ChangeContext context) throws InterruptedException {
+        CheckRun run = new CheckRun(ports, context, blocked);
+        running.put(context.uid(), run);
+        changes.addUnstored(context.change());
+        try {
+            run.start();
+            List<CheckResult> registries =
+                    RegistryCheck.of(context.settings().stack().getSpec(), cache);
+            Optional<List<CheckResult>> results = run.results();
+            while (results.isEmpty()) {
+                sleeper.sleep(POLL);
+                results = run.results();
+            }
+            List<CheckResult> all = new ArrayList<>(results.get());
+            all.addAll(registries);
+            return all;
+        } finally {
+            running.remove(context.uid());
+            changes.removeUnstored(context.uid());
+            ports.runs().discard(context.uid());
+        }
+    }
+
+    private void write(String name, String request, List<CheckResult> results) {
+        StackCheckStatus check = new StackCheckStatus();
+        check.request = request;
+        check.checkedAt =
+                ports.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
+        check.results = results.stream().limit(StackCheckStatus.MAX_RESULTS).toList();
+        for (int attempt = 1; ; attempt++) {
+            InfrastructureStack stack = parts.client()
+                    .resources(InfrastructureStack.class)
+                    .withName(name)
+                    .get();
+            if (stack == null) {
+                return;
+            }
+            stack.setStatus(Objects.requireNonNullElseGet(stack.getStatus(), SettingsStatus::new));
+            stack.getStatus().check = check;
+            try {
+                parts.client().resource(stack).updateStatus();
+                return;
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == WRITE_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Serves the pods of checks, and passes all others on. */
+    public RunApi before(RunApi others) {
+        return new RunApi() {
+            @Override
+            public Optional<Assignment> assignment(RunPod pod) {
+                return serving(pod).assignment(pod);
+            }
+
+            @Override
+            public Receipt deliver(RunPod pod, Delivery delivery) {
+                return serving(pod).deliver(pod, delivery);
+            }
+
+            private RunApi serving(RunPod pod) {
+                return Objects.<RunApi>requireNonNullElse(running.get(pod.changeUid()), others);
+            }
+        };
+    }
+}
