@@ -11,6 +11,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.app.metrics.RoleMetrics;
+import dev.holdpoint.app.process.PodHttpClients;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.Telemetry;
@@ -22,7 +23,6 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -61,7 +61,7 @@ final class RoleCdsTraining {
         HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0, "/", RoleCdsTraining::echo);
         server.start();
         try (KubernetesClient client = new KubernetesClientBuilder()
-                .withHttpClientFactory(new JdkHttpClientFactory())
+                .withHttpClientFactory(new PodHttpClients())
                 .withConfig(new ConfigBuilder(Config.empty())
                         .withMasterUrl("http://" + LOOPBACK.getHostAddress() + ":"
                                 + server.getAddress().getPort())

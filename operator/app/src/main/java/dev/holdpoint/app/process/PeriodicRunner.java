@@ -5,7 +5,6 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -52,7 +51,7 @@ public final class PeriodicRunner {
         try (EndSignal end = EndSignal.within(GRACE);
                 HealthServer health = new HealthServer(PROBES, this::trouble);
                 KubernetesClient client = new KubernetesClientBuilder()
-                        .withHttpClientFactory(new JdkHttpClientFactory())
+                        .withHttpClientFactory(new PodHttpClients())
                         .withHttpClientBuilderConsumer(
                                 http -> http.addOrReplaceInterceptor("metrics", metrics.apiRequests()))
                         .build()) {

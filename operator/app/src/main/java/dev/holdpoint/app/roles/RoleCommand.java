@@ -8,6 +8,7 @@ import dev.holdpoint.app.metrics.RoleMetrics;
 import dev.holdpoint.app.process.EndSignal;
 import dev.holdpoint.app.process.FatalErrorHandler;
 import dev.holdpoint.app.process.HealthServer;
+import dev.holdpoint.app.process.PodHttpClients;
 import dev.holdpoint.app.process.ServerLimits;
 import dev.holdpoint.app.process.SpareHeap;
 import dev.holdpoint.controller.check.StackChecker;
@@ -41,7 +42,6 @@ import dev.holdpoint.reconcile.watch.PollPace;
 import dev.holdpoint.runner.transport.RunApiServer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.javaoperatorsdk.operator.Operator;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,7 +115,7 @@ public abstract class RoleCommand implements Callable<Integer> {
         try (EndSignal end = EndSignal.within(GRACE);
                 HealthServer probes = new HealthServer(PROBES, health::notReady, health::notAlive);
                 KubernetesClient client = new KubernetesClientBuilder()
-                        .withHttpClientFactory(new JdkHttpClientFactory())
+                        .withHttpClientFactory(new PodHttpClients())
                         .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("time", time)
                                 .addOrReplaceInterceptor("election", election)
                                 .addOrReplaceInterceptor("outlines", new OutlineLists(PrunedItemStore.FIELDS))

@@ -2,6 +2,7 @@ package dev.holdpoint.app.runs;
 
 import dev.holdpoint.app.credentials.GitLogins;
 import dev.holdpoint.app.credentials.ReaderLogin;
+import dev.holdpoint.app.process.PodHttpClients;
 import dev.holdpoint.app.roles.Adapters;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.encryption.HybridCipher;
@@ -28,7 +29,6 @@ import dev.holdpoint.runner.transport.DnsHint;
 import dev.holdpoint.runner.transport.RunApiClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.util.Map;
 import java.util.Optional;
 
@@ -51,7 +51,7 @@ public final class PodDependencies implements RunDependencies {
     private synchronized KubernetesClient client() {
         if (client == null) {
             client = new KubernetesClientBuilder()
-                    .withHttpClientFactory(new JdkHttpClientFactory())
+                    .withHttpClientFactory(new PodHttpClients())
                     .build();
         }
         return client;

@@ -5,7 +5,6 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.Withdrawal;
 import dev.holdpoint.ports.ChangeOrigin;
-import dev.holdpoint.ports.Pages;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.branch.Baselines;
@@ -14,13 +13,14 @@ import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -136,29 +136,28 @@ public final class UnappliedChanges {
     }
 
     private StackChanges changes(String stack) {
-        return list(UnappliedChangeFactory.LABEL + "=" + stack).getOrDefault(stack, StackChanges.NONE);
+        return list(UnappliedChangeFactory.LABEL + "=" + stack, new ListOptions())
+                .getOrDefault(stack, StackChanges.NONE);
     }
 
-    /** By stack name. */
+    /** By stack name, from the API server's cache, which may lag. Any other list can make it read every change from etcd. */
     Map<String, StackChanges> all() {
-        return list(UnappliedChangeFactory.LABEL);
+        return list(
+                UnappliedChangeFactory.LABEL,
+                new ListOptionsBuilder().withResourceVersion("0").build());
     }
 
-    private Map<String, StackChanges> list(String selector) {
-        Map<String, StackChanges> byStack = new HashMap<>();
-        Pages.each(
-                (ListOptions page) -> client.resources(InfrastructureChange.class)
-                        .inNamespace(UnappliedChangeFactory.NAMESPACE)
-                        .withLabelSelector(selector)
-                        .list(page),
-                change -> {
-                    if (ChangeOrigin.of(change) instanceof ChangeOrigin.Unapplied) {
-                        byStack.computeIfAbsent(
-                                        change.getSpec().stacks.getFirst(), any -> new StackChanges(new ArrayList<>()))
-                                .all()
-                                .add(change);
-                    }
-                });
-        return byStack;
+    private Map<String, StackChanges> list(String selector, ListOptions options) {
+        return client
+                .resources(InfrastructureChange.class)
+                .inNamespace(UnappliedChangeFactory.NAMESPACE)
+                .withLabelSelector(selector)
+                .list(options)
+                .getItems()
+                .stream()
+                .filter(change -> ChangeOrigin.of(change) instanceof ChangeOrigin.Unapplied)
+                .collect(Collectors.groupingBy(
+                        change -> change.getSpec().stacks.getFirst(),
+                        Collectors.collectingAndThen(Collectors.toList(), StackChanges::new)));
     }
 }

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsServer;
 import dev.holdpoint.ports.PodProof;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunEndpoint;
+import dev.holdpoint.ports.TlsPreference;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -111,7 +112,7 @@ public final class RunApiServer implements AutoCloseable {
 
         @Override
         public void configure(HttpsParameters parameters) {
-            SSLParameters ssl = getSSLContext().getDefaultSSLParameters();
+            SSLParameters ssl = TlsPreference.of(getSSLContext());
             ssl.setProtocols(new String[] {"TLSv1.3"});
             parameters.setSSLParameters(ssl);
         }
