@@ -586,6 +586,17 @@ spec:
               observedGeneration:
                 description: The generation that this status describes.
                 type: integer
+              obstacle:
+                description: Set while a run cannot start or end. The message has the cause.
+                enum:
+                - LockHeld
+                - NodeLost
+                - Overdue
+                - PodDenied
+                - PodLost
+                - PodPending
+                - Stopping
+                type: string
               order:
                 description: Set by the apply pod when it takes the lock.
                 properties:
@@ -1258,6 +1269,21 @@ spec:
                     maxItems: 51
                     type: array
                     x-kubernetes-list-type: atomic
+                type: object
+              stop:
+                description: Set by the attestor when a person has stopped the apply.
+                properties:
+                  kill:
+                    description: True if the engine is killed. Otherwise it is interrupted.
+                    type: boolean
+                  message:
+                    description: "Who stopped the apply or killed its engine, and why."
+                    maxLength: 320
+                    type: string
+                  round:
+                    description: The round whose apply is stopped.
+                    minimum: 1.0
+                    type: integer
                 type: object
               summary:
                 description: "Planned effects, as +create ~update -delete."

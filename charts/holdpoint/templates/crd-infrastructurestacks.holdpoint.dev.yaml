@@ -338,7 +338,7 @@ spec:
                 description: Timeouts and memory of runs.
                 properties:
                   applySeconds:
-                    description: "Seconds after which the status asks an administrator to look. An apply is never stopped. Default: 7200."
+                    description: "Seconds after which the status asks an administrator to look. Only a person stops an apply. Default: 7200."
                     maximum: 86400.0
                     minimum: 10.0
                     type: integer

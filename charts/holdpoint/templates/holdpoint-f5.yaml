@@ -59,8 +59,8 @@ spec:
           || object.?status.?round.orValue(0) > oldObject.?status.?round.orValue(0)
       message: "holdpoint/F5: a rejected round is not planned again; a new round must begin"
       reason: Forbidden
-    - expression: variables.attestor || (object.?status.?approval == oldObject.?status.?approval && object.?status.?votes == oldObject.?status.?votes)
-      message: "holdpoint/F5: of the status, approval, votes are written by the attestor alone; open, approve or withdraw a change instead"
+    - expression: variables.attestor || (object.?status.?approval == oldObject.?status.?approval && object.?status.?votes == oldObject.?status.?votes && object.?status.?stop == oldObject.?status.?stop)
+      message: "holdpoint/F5: of the status, approval, votes, stop are written by the attestor alone; open, approve or withdraw a change instead"
       reason: Forbidden
     - expression: variables.controller || (object.?status.?branch == oldObject.?status.?branch && object.?status.?plan == oldObject.?status.?plan && object.?status.?round == oldObject.?status.?round && object.?status.?run == oldObject.?status.?run && object.?status.?findings == oldObject.?status.?findings && object.?status.?tier == oldObject.?status.?tier && object.?status.?summary == oldObject.?status.?summary && object.?status.?pullRequest == oldObject.?status.?pullRequest)
       message: "holdpoint/F5: of the status, branch, plan, round, run, findings, tier, summary, pullRequest are written by the controller alone; open, approve or withdraw a change instead"

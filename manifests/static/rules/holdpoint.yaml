@@ -1362,8 +1362,8 @@ spec:
           || object.?status.?round.orValue(0) > oldObject.?status.?round.orValue(0)
       message: "holdpoint/F5: a rejected round is not planned again; a new round must begin"
       reason: Forbidden
-    - expression: variables.attestor || (object.?status.?approval == oldObject.?status.?approval && object.?status.?votes == oldObject.?status.?votes)
-      message: "holdpoint/F5: of the status, approval, votes are written by the attestor alone; open, approve or withdraw a change instead"
+    - expression: variables.attestor || (object.?status.?approval == oldObject.?status.?approval && object.?status.?votes == oldObject.?status.?votes && object.?status.?stop == oldObject.?status.?stop)
+      message: "holdpoint/F5: of the status, approval, votes, stop are written by the attestor alone; open, approve or withdraw a change instead"
       reason: Forbidden
     - expression: variables.controller || (object.?status.?branch == oldObject.?status.?branch && object.?status.?plan == oldObject.?status.?plan && object.?status.?round == oldObject.?status.?round && object.?status.?run == oldObject.?status.?run && object.?status.?findings == oldObject.?status.?findings && object.?status.?tier == oldObject.?status.?tier && object.?status.?summary == oldObject.?status.?summary && object.?status.?pullRequest == oldObject.?status.?pullRequest)
       message: "holdpoint/F5: of the status, branch, plan, round, run, findings, tier, summary, pullRequest are written by the controller alone; open, approve or withdraw a change instead"
@@ -2144,7 +2144,7 @@ spec:
       expression: "variables.was.?status.?phase.orValue('') in ['Succeeded', 'Failed']"
   validations:
     - expression: request.operation == 'UPDATE' || !variables.hurries || variables.ended || variables.attestor || variables.kubernetes
-      message: "holdpoint/R2B: an apply is at work in this pod; killed, it leaves resources that no state knows. Leave out --grace-period and --force: it ends what it is doing"
+      message: "holdpoint/R2B: an apply is running in this pod, and deleting it could leave resources that are in no state. To end the apply, run `holdpoint stop CHANGE`, or comment `/holdpoint stop` on its pull request"
       reason: Forbidden
     - expression: request.operation != 'UPDATE' || variables.kubernetes || (variables.now.?status.?phase == variables.was.?status.?phase && variables.now.?status.?containerStatuses == variables.was.?status.?containerStatuses && variables.now.?status.?initContainerStatuses == variables.was.?status.?initContainerStatuses)
       message: "holdpoint/R2B: how an apply's pod fares is said by its node; look at the node"

@@ -160,6 +160,36 @@ class ApplyRunTest {
     }
 
     @Test
+    void a_stopped_apply_starts_nothing_new_and_stores_its_state() throws Exception {
+        Path begun = folder.resolve("begun");
+        applyPod("""
+                resource "terraform_data" "first" {}
+                resource "terraform_data" "slow" {
+                  depends_on = [terraform_data.first]
+                  provisioner "local-exec" { command = "touch %s; exec sleep 600" }
+                }
+                resource "terraform_data" "never" { depends_on = [terraform_data.slow] }
+                """.formatted(begun), Optional.empty());
+        assertThat(pod.render()).as(pod::log).isEqualTo(EngineRun.DONE);
+        FutureTask<Integer> wrapper = new FutureTask<>(pod::wrapper);
+        Thread.ofVirtual().start(wrapper);
+        Wait.until("the second resource is being created", Duration.ofMinutes(2), () -> Files.exists(begun));
+
+        pod.gate.stop = ApplyGate.StopRequest.INTERRUPT;
+
+        assertThat(wrapper.get()).as(pod::log).isEqualTo(EngineRun.NOTHING);
+        assertThat(pod.gate.outcomes)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        PartlyDone.class, it -> assertThat(it.orphans()).isEmpty());
+        assertThat(new String(pod.gate.newest(), StandardCharsets.UTF_8))
+                .contains("\"first\"", "\"tainted\"")
+                .doesNotContain("\"never\"");
+        assertThat(pod.gate.isHeld()).isFalse();
+        System.out.println("STOPPED " + pod.gate.outcomes + pod.gate.progress);
+    }
+
+    @Test
     void an_engine_killed_in_the_middle_leaves_what_no_state_knows_by_name() throws Exception {
         String suicide = """
                 resource "terraform_data" "done" {}

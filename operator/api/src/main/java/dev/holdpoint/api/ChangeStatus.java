@@ -48,6 +48,9 @@ public final class ChangeStatus {
     @JsonPropertyDescription("What the change is waiting for, or how it ended.")
     public String message;
 
+    @JsonPropertyDescription("Set while a run cannot start or end. The message has the cause.")
+    public ObstacleName obstacle;
+
     @JsonPropertyDescription("The change's Git branch.")
     public BranchStatus branch;
 
@@ -85,6 +88,9 @@ public final class ChangeStatus {
 
     @JsonPropertyDescription("Set by the apply pod when it takes the lock.")
     public OrderStatus order;
+
+    @JsonPropertyDescription("Set by the attestor when a person has stopped the apply.")
+    public StopStatus stop;
 
     @JsonPropertyDescription("Progress of the apply by resource. Set by the apply pod.")
     public ProgressStatus progress;

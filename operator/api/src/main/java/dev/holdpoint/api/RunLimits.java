@@ -21,8 +21,9 @@ public final class RunLimits {
 
     @Min(10)
     @Max(86400)
-    @JsonPropertyDescription("Seconds after which the status asks an administrator to look. An apply is never stopped."
-            + " Default: 7200.")
+    @JsonPropertyDescription(
+            "Seconds after which the status asks an administrator to look. Only a person stops an apply."
+                    + " Default: 7200.")
     public Integer applySeconds;
 
     @Min(20)

@@ -6,11 +6,9 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
-import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
-import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.PreviewCheck;
@@ -100,14 +98,14 @@ final class AttestObserver {
     }
 
     private AttestorObservation early(InfrastructureChange change, FlowPhase stage) {
-        Facts facts = new Facts(stage, round(change), new SettingsStanding.InForce(""));
+        AttestFacts facts = new AttestFacts(stage, round(change), new SettingsStanding.InForce(""));
         facts.granted = ports.grants().any(change.getMetadata().getUid());
         return facts.withoutPlan(change, Optional.empty());
     }
 
     private static AttestorObservation nothing(
             InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
-        Facts facts = new Facts(stage, round(change), settings);
+        AttestFacts facts = new AttestFacts(stage, round(change), settings);
         return facts.withoutPlan(change, Optional.empty());
     }
 
@@ -121,7 +119,7 @@ final class AttestObserver {
     }
 
     private AttestorObservation refused(ChangeContext context) {
-        Facts facts = new Facts(
+        AttestFacts facts = new AttestFacts(
                 FlowPhase.REFUSED,
                 round(context.change()),
                 new SettingsStanding.InForce(context.settings().digest().hex()));
@@ -132,7 +130,7 @@ final class AttestObserver {
 
     private AttestorObservation decided(ChangeContext context, FlowPhase stage) {
         int round = round(context.change());
-        Facts facts = new Facts(
+        AttestFacts facts = new AttestFacts(
                 stage,
                 round,
                 new SettingsStanding.InForce(context.settings().digest().hex()));
@@ -152,6 +150,7 @@ final class AttestObserver {
         if (context.change().getStatus().plan != null) {
             facts.apply = facts.order.isPresent() ? applies.of(context, stage, round) : new ApplyRun.NotStarted();
         }
+        facts.stop = parts.stops().view(context, round);
         facts.endRecorded = context.hasEnded();
         // It was recorded because the merge was seen; the base may have moved on since.
         facts.mergedSeen = context.hasEnded() || merged(context, round);
@@ -169,7 +168,7 @@ final class AttestObserver {
                 late);
     }
 
-    private Optional<RoundJudge.Counted> late(ChangeContext context, InfrastructurePlan plan, Facts facts) {
+    private Optional<RoundJudge.Counted> late(ChangeContext context, InfrastructurePlan plan, AttestFacts facts) {
         boolean release = isRelease(facts);
         ReviewReader.Reading reading = release ? reviews.now(context, plan) : reviews.ifUpdated(context, plan);
         Optional<RoundJudge.Counted> late = facts.order
@@ -196,7 +195,7 @@ final class AttestObserver {
     }
 
     /** Whether this reconcile may name the apply pod in the ledger, which lets it take the lock. */
-    private static boolean isRelease(Facts facts) {
+    private static boolean isRelease(AttestFacts facts) {
         return facts.intent.isEmpty()
                 && (facts.apply instanceof ApplyRun.Starting starting
                         ? !starting.podUid().isEmpty()
@@ -208,7 +207,7 @@ final class AttestObserver {
         return OnBase.approved(context, round).anyMatch(commit -> OnBase.holds(context, commit));
     }
 
-    private AttestorObservation attested(ChangeContext context, Facts facts, Optional<InfrastructurePlan> plan) {
+    private AttestorObservation attested(ChangeContext context, AttestFacts facts, Optional<InfrastructurePlan> plan) {
         Optional<ChangeBranch.Standing> standing = parts.branches().of(context).standing();
         if (plan.isEmpty() || standing.isEmpty()) {
             if (plan.isEmpty()) {
@@ -311,68 +310,5 @@ final class AttestObserver {
             case Ballot.Granted granted ->
                 new BallotView.Granted(granted.votes().size());
         };
-    }
-
-    /** The fields of a snapshot while they are being gathered; what is not set is the earlier stage. */
-    private static final class Facts {
-        private final FlowPhase stage;
-        private final int round;
-        private final SettingsStanding settings;
-        private Run render = new Run.NotStarted(1);
-        private PreviewCheck derived = new PreviewCheck.None();
-        private Basis basis = Basis.STANDS;
-        private int unrecorded;
-        private BallotView ballot = new BallotView.Pending(0, 1);
-        private Optional<String> heldBack = Optional.empty();
-        private Optional<Long> order = Optional.empty();
-        private boolean granted;
-        private boolean withdrawn;
-        private ApplyRun apply = new ApplyRun.NotStarted();
-        private Optional<String> intent = Optional.empty();
-        private boolean endRecorded;
-        private boolean unrecordedRefusal;
-        private boolean mergedSeen;
-        private boolean unmerged;
-        private LazyFact<Optional<Hold>> groupHold = new LazyFact<>(Optional::empty);
-
-        private Facts(FlowPhase stage, int round, SettingsStanding settings) {
-            this.stage = stage;
-            this.round = round;
-            this.settings = settings;
-        }
-
-        private AttestorObservation withoutPlan(InfrastructureChange change, Optional<ChangeContext> context) {
-            return new AttestorObservation(
-                    snapshot(),
-                    change,
-                    context,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty());
-        }
-
-        private AttestSnapshot snapshot() {
-            return new AttestSnapshot(
-                    stage,
-                    round,
-                    withdrawn,
-                    settings,
-                    render,
-                    derived,
-                    basis,
-                    unrecorded,
-                    ballot,
-                    heldBack,
-                    order,
-                    granted,
-                    apply,
-                    intent,
-                    endRecorded,
-                    unrecordedRefusal,
-                    mergedSeen,
-                    unmerged,
-                    groupHold);
-        }
     }
 }

@@ -6,10 +6,12 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.StopStatus;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.AttestStep;
+import dev.holdpoint.core.flow.StopView;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.ports.Grants;
@@ -34,6 +36,7 @@ final class AttestPerformer {
     private final LedgerSteps ledger;
     private final List<ApplyHold> holds;
     private final Function<ChangeContext, AttestorObservation> observer;
+    private final StopRequests stops;
 
     /** @param observer observes a change that awaits approval, in a given context */
     AttestPerformer(
@@ -41,7 +44,9 @@ final class AttestPerformer {
             Lister lister,
             Function<ChangeRepository, Ledger> ledgers,
             List<ApplyHold> holds,
-            Function<ChangeContext, AttestorObservation> observer) {
+            Function<ChangeContext, AttestorObservation> observer,
+            StopRequests stops) {
+        this.stops = stops;
         this.holds = holds;
         this.ports = ports;
         this.ledger = new LedgerSteps(ports, lister, ledgers, holds);
@@ -68,6 +73,11 @@ final class AttestPerformer {
             case AttestStep.MarkOverruled mark -> Outcome.status(s -> s.phase = Phase.Planning);
             case AttestStep.Alarm alarm -> Outcome.alarm(alarm.what());
             case AttestStep.PushIntent intent -> release(intent, seen);
+            case AttestStep.RecordStop stop ->
+                stops.next(context(seen), round(seen))
+                        .map(entry -> ledger.append(context(seen), entry))
+                        .orElse(Outcome.DONE);
+            case AttestStep.MarkStopping mark -> Outcome.status(s -> s.stop = stopStatus(seen));
             case AttestStep.DropGrant drop -> {
                 ports.grants().drop(uid(seen));
                 yield Outcome.DONE;
@@ -171,6 +181,15 @@ final class AttestPerformer {
         status.phase = Phase.Approved;
         status.approval = approval;
         VoteReport.write(status, seen);
+    }
+
+    private static StopStatus stopStatus(AttestorObservation seen) {
+        StopView.Stop stop = seen.snapshot().stop().recorded().orElseThrow();
+        StopStatus status = new StopStatus();
+        status.round = round(seen);
+        status.message = stop.words();
+        status.kill = stop.kill();
+        return status;
     }
 
     private static void fail(ChangeStatus status, AttestStep.MarkFailed failed) {

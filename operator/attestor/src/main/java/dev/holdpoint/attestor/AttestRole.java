@@ -128,6 +128,7 @@ final class AttestRole implements Role {
             votes(status, seen);
             performer.reportHolds(seen, status);
             status.group = group(seen, outcome).orElse(null);
+            status.obstacle = decision.obstacle().map(Phases::obstacle).orElse(null);
             outcome.edit().ifPresent(edit -> edit.accept(status));
         });
     }
@@ -227,6 +228,7 @@ final class AttestRole implements Role {
                     case ApplyRun.Started started -> false;
                     case ApplyRun.Idle idle -> false;
                     case ApplyRun.Overdue overdue -> false;
+                    case ApplyRun.Unreachable unreachable -> false;
                     case ApplyRun.Finished finished -> false;
                 };
     }

@@ -6,4 +6,5 @@ import dev.holdpoint.reconcile.round.RoundReader;
 import dev.holdpoint.reconcile.runs.RunReports;
 
 /** The collaborators that the attestor's classes share. */
-record AttestorDependencies(ChangeBranch branches, RoundReader rounds, RunReports reports, RoundJudge judge) {}
+record AttestorDependencies(
+        ChangeBranch branches, RoundReader rounds, RunReports reports, RoundJudge judge, StopRequests stops) {}

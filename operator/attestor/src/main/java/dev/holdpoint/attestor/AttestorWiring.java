@@ -9,6 +9,7 @@ import dev.holdpoint.attestor.copies.CopySchedule;
 import dev.holdpoint.attestor.copies.StateCopier;
 import dev.holdpoint.attestor.housekeeping.Confirmations;
 import dev.holdpoint.attestor.housekeeping.LateMerges;
+import dev.holdpoint.attestor.housekeeping.PauseRecorder;
 import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.attestor.housekeeping.StaleLockReleaser;
 import dev.holdpoint.attestor.housekeeping.UnrecordedEnds;
@@ -78,9 +79,10 @@ public final class AttestorWiring {
                 this::wake,
                 ports.steady(),
                 new ForgeCheckpoints(parts.client(), "attestor", ports.clock()));
+        StopRequests stops = new StopRequests(parts.forges(), ports.clock());
         AttestObserver observer = new AttestObserver(
                 ports,
-                new AttestorDependencies(branches, rounds, reports, new RoundJudge(parts.signatures())),
+                new AttestorDependencies(branches, rounds, reports, new RoundJudge(parts.signatures()), stops),
                 reviews,
                 changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
@@ -88,6 +90,7 @@ public final class AttestorWiring {
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, versions);
         LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
         List<ApplyHold> holds = new ArrayList<>();
+        holds.add(new PauseHold(ports.clock()));
         holds.add(new ProviderHold(parts.forges(), ports.clock()));
         holds.add(new StagingHold(changes, ports.clock()));
         holds.add(new BranchRulesHold(parts.forges(), changes, ports.clock()));
@@ -98,7 +101,7 @@ public final class AttestorWiring {
         holds.add(new RecoveryPointHold(recoveryPoints, ports.clock(), this::wake));
         Role role = new AttestRole(
                 observer,
-                new AttestPerformer(ports, parts.lister(), ledgers, holds, observer::awaitingApproval),
+                new AttestPerformer(ports, parts.lister(), ledgers, holds, observer::awaitingApproval, stops),
                 reporter,
                 turns,
                 ports.clock());
@@ -134,6 +137,9 @@ public final class AttestorWiring {
         Housekeeping housekeeping = Housekeeping.of(
                 // First: the others ask the outside, which may be slow to answer.
                 new Housekeeping.Task("turns", turns::remind),
+                new Housekeeping.Task(
+                        "pauses",
+                        new PauseRecorder(parts.lister(), ports, ledgers, repository -> watch().polled(repository))),
                 new Housekeeping.Task("reviews", reviews::poll),
                 new Housekeeping.Task("confirmations", confirmations::tell),
                 new Housekeeping.Task("ledgers", recording),

@@ -7,6 +7,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.ledger.Entry;
+import dev.holdpoint.ports.Forges;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.round.RenderCache;
@@ -46,7 +47,8 @@ class AttestObserverTest {
                 world.branches(),
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
-                new RoundJudge(OperatorSignatures::good));
+                new RoundJudge(OperatorSignatures::good),
+                new StopRequests(Forges.NONE, ShopWorld.CLOCK));
         return Observers.withoutForge(world, parts).observe(change).snapshot().basis();
     }
 

@@ -26,6 +26,7 @@ import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
+import dev.holdpoint.core.flow.StopView;
 import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.verdict.Tier;
@@ -34,6 +35,7 @@ import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.ports.AdmissionHealth;
+import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Grants;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.Stalled;
@@ -309,7 +311,8 @@ class AttestPerformerTest {
                 false,
                 false,
                 false,
-                new LazyFact<>(Optional::empty));
+                new LazyFact<>(Optional::empty),
+                StopView.none());
     }
 
     private OutcomeStatus failed(ApplyRun run, FlowPhase stage) {
@@ -347,7 +350,8 @@ class AttestPerformerTest {
                                 world.branches(),
                                 new RoundReader(world.ports(), new RenderCache()),
                                 new RunReports(),
-                                new RoundJudge(OperatorSignatures::good)))
+                                new RoundJudge(OperatorSignatures::good),
+                                new StopRequests(Forges.NONE, ShopWorld.CLOCK)))
                 .observe(change);
         AttestStep step = AttestFlow.decide(seen.snapshot()).step();
         assertThat(step).isEqualTo(new AttestStep.DropGrant());

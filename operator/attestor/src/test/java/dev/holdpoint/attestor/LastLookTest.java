@@ -16,6 +16,7 @@ import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
+import dev.holdpoint.core.flow.StopView;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -72,7 +73,8 @@ class LastLookTest {
                 false,
                 true,
                 false,
-                new LazyFact<>(Optional::empty));
+                new LazyFact<>(Optional::empty),
+                StopView.none());
         AttestorObservation seen = new AttestorObservation(
                 snapshot,
                 change,
@@ -87,7 +89,7 @@ class LastLookTest {
     private static List<ApplyRun> past() {
         return List.of(
                 new ApplyRun.NotStarted(),
-                new ApplyRun.Leaving("pod", Instant.MAX),
+                new ApplyRun.Leaving("pod", Instant.MAX, Optional.empty()),
                 new ApplyRun.Gone("pod", ApplyRun.Gone.Claim.ENDED));
     }
 

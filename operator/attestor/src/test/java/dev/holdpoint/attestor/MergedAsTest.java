@@ -8,6 +8,7 @@ import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
+import dev.holdpoint.ports.Forges;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.edits.OnBase;
@@ -81,7 +82,8 @@ class MergedAsTest {
                         world.branches(),
                         new RoundReader(world.ports(), new RenderCache()),
                         new RunReports(),
-                        new RoundJudge(OperatorSignatures::good)));
+                        new RoundJudge(OperatorSignatures::good),
+                        new StopRequests(Forges.NONE, ShopWorld.CLOCK)));
         return EndEntries.fact(world.context(change), observer.observe(change).snapshot());
     }
 

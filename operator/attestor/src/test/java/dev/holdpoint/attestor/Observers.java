@@ -16,9 +16,15 @@ final class Observers {
     /** A performer that never numbers an order together with votes. */
     static AttestPerformer performer(
             ShopWorld world, Function<ChangeRepository, Ledger> ledgers, List<ApplyHold> holds) {
-        return new AttestPerformer(world.ports(), Lister.uncached(world.kube.client()), ledgers, holds, context -> {
-            throw new UnsupportedOperationException("this test observes the change itself");
-        });
+        return new AttestPerformer(
+                world.ports(),
+                Lister.uncached(world.kube.client()),
+                ledgers,
+                holds,
+                context -> {
+                    throw new UnsupportedOperationException("this test observes the change itself");
+                },
+                new StopRequests(Forges.NONE, ShopWorld.CLOCK));
     }
 
     static AttestObserver withoutForge(ShopWorld world, AttestorDependencies parts) {

@@ -17,6 +17,7 @@ import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
+import dev.holdpoint.core.flow.StopView;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
@@ -95,7 +96,8 @@ class RecordedStateTest {
                 false,
                 false,
                 false,
-                new LazyFact<>(Optional::empty));
+                new LazyFact<>(Optional::empty),
+                StopView.none());
     }
 
     /** A pod that boasts of a serial that is not there would keep its stack from ever going on. */

@@ -98,6 +98,7 @@ final class ControllerRole implements Role {
             branch(status, change, seen);
             merged(status, seen);
             status.queue = turns.status(change).orElse(null);
+            status.obstacle = decision.obstacle().map(Phases::obstacle).orElse(null);
             if (decision.step() instanceof Step.StartPlan || decision.step() instanceof Step.AwaitPermission) {
                 status.permission =
                         seen.gate().get().map(CapabilityGate::status).orElse(null);

@@ -47,7 +47,9 @@ final class StackQueue {
     /** Orders are applied in the order of their numbers; one that waits for humans has no number and blocks nobody. */
     QueuePosition lane(ChangeContext context) {
         StateView state = new StateView(context.state());
-        Optional<QueuePosition> busy = atWork(context).or(() -> inFront(context));
+        Optional<QueuePosition> busy = atWork(context)
+                .or(() -> inFront(context))
+                .or(() -> context.pause().map(why -> new QueuePosition.Busy(why, QueuePosition.Busy.Cause.PAUSE)));
         if (busy.isPresent()) {
             return busy.get();
         }
@@ -97,8 +99,9 @@ final class StackQueue {
     static Optional<QueuePosition> atWork(ChangeContext context) {
         StateView state = new StateView(context.state());
         return state.lock()
-                .<QueuePosition>map(lock ->
-                        new QueuePosition.Busy("order " + lock.order + " of " + lock.change + " holds the lock"))
+                .<QueuePosition>map(lock -> new QueuePosition.Busy(
+                        "order " + lock.order + " of " + lock.change + " holds the lock",
+                        QueuePosition.Busy.Cause.LOCK))
                 .or(() -> state.unmerged()
                         .map(order -> new QueuePosition.Busy(
                                 "order " + order + name(context, order) + " is applied and not merged yet")));

@@ -155,7 +155,9 @@ class StackQueueTest {
             status.lock.change = "payments/chg-b";
         });
 
-        isBusy("order 4 of payments/chg-b holds the lock");
+        assertThat(lane())
+                .isEqualTo(new QueuePosition.Busy(
+                        "order 4 of payments/chg-b holds the lock", QueuePosition.Busy.Cause.LOCK));
     }
 
     @Test

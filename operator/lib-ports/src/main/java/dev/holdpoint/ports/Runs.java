@@ -69,7 +69,7 @@ public interface Runs {
      * @param settings digest of the settings that it was made from, as its Job says; empty when it does not
      * @param uncopied how the container that brings the engine failed; empty when it did not, or not yet
      * @param unstarted present while nothing of it has run that could ask for the lock; for apply runs
-     * @param unplaced present while its pod has no node, or there is no pod yet
+     * @param unplaced present while its pod has no node that responds, or there is no pod yet
      * @param ours names of all attempts of this run that this process started; what an earlier one started is lost with
      *     it, by no fault of the run
      */
@@ -115,6 +115,11 @@ public interface Runs {
      * A run of which nothing has run yet that could do anything outside.
      *
      * @param why what it waits for, in the cluster's words; empty when nobody said
+     * @param denied whether the API server refuses its pod, which waiting does not change
      */
-    record Unstarted(String why) {}
+    record Unstarted(String why, boolean denied) {
+        public Unstarted(String why) {
+            this(why, false);
+        }
+    }
 }

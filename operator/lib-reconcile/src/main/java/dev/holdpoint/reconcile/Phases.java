@@ -1,8 +1,10 @@
 package dev.holdpoint.reconcile;
 
+import dev.holdpoint.api.ObstacleName;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.RunObstacle;
 import dev.holdpoint.core.verdict.Tier;
 
 /** Converts phases and tiers between the API's enums and core's. */
@@ -48,6 +50,18 @@ public final class Phases {
             case WITHDRAWN -> Phase.Withdrawn;
             case SUPERSEDED -> Phase.Superseded;
             case EXPIRED -> Phase.Expired;
+        };
+    }
+
+    public static ObstacleName obstacle(RunObstacle obstacle) {
+        return switch (obstacle) {
+            case POD_DENIED -> ObstacleName.PodDenied;
+            case POD_PENDING -> ObstacleName.PodPending;
+            case POD_LOST -> ObstacleName.PodLost;
+            case NODE_LOST -> ObstacleName.NodeLost;
+            case OVERDUE -> ObstacleName.Overdue;
+            case STOPPING -> ObstacleName.Stopping;
+            case LOCK_HELD -> ObstacleName.LockHeld;
         };
     }
 

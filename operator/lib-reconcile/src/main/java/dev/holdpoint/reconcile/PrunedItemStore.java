@@ -36,6 +36,7 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
             "spec.source.pullRequest.parent.requester",
             "status.phase",
             "status.nextActor",
+            "status.obstacle",
             "status.queue",
             "status.pullRequest.state",
             "status.conditions.type",
@@ -77,6 +78,7 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
         ChangeStatus outline = new ChangeStatus();
         outline.phase = whole.phase;
         outline.nextActor = whole.nextActor;
+        outline.obstacle = whole.obstacle;
         if (whole.pullRequest != null) {
             outline.pullRequest = new PullRequestStatus();
             outline.pullRequest.state = whole.pullRequest.state;

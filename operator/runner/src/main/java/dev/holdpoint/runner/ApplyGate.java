@@ -68,6 +68,16 @@ public interface ApplyGate {
      */
     void report(ApplyProgress progress);
 
+    /** Reads from the change's status whether a person has stopped this apply. */
+    StopRequest stopRequest();
+
+    /** In rising order. */
+    enum StopRequest {
+        NONE,
+        INTERRUPT,
+        KILL
+    }
+
     /** Whether the engine may start. */
     sealed interface Opening {
         /** The order is claimed by this pod under this fence. */

@@ -149,6 +149,15 @@ final class ApplyHandler implements RunHandler {
         };
     }
 
+    @Override
+    public Reply stopRequest() {
+        try {
+            return new Reply(Reply.DONE, gate.stopRequest().name());
+        } catch (Unavailable | Stalled e) {
+            return Reply.wait("the change cannot be read");
+        }
+    }
+
     private Reply sayGo() {
         if (!leave(mark("said-go"), "")) {
             return Reply.no("go was said before");

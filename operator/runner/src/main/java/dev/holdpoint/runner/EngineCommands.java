@@ -92,11 +92,11 @@ final class EngineCommands {
         return shown.well() ? shown : refusedPackage(mirror).orElse(shown);
     }
 
-    WrapperResult apply(RunConfig runConfig) throws IOException, InterruptedException {
-        TerragruntRun unit = unit(runConfig, running -> OptionalInt.of(running.waitFor()));
+    WrapperResult apply(RunConfig runConfig, EngineStop stop) throws IOException, InterruptedException {
+        TerragruntRun unit = unit(runConfig, running -> OptionalInt.of(stop.await(running)));
         WrapperResult applied;
         try {
-            applied = apply(runConfig, unit);
+            applied = apply(runConfig, unit, stop);
         } catch (TerragruntFailure e) {
             return WrapperResult.trouble("init", e.getMessage());
         }
@@ -110,7 +110,7 @@ final class EngineCommands {
         }
     }
 
-    private WrapperResult apply(RunConfig runConfig, TerragruntRun unit)
+    private WrapperResult apply(RunConfig runConfig, TerragruntRun unit, EngineStop stop)
             throws IOException, InterruptedException, TerragruntFailure {
         Path folder = WorkDir.stack(paths, runConfig.stackPath());
         EngineProcess process = process(folder, paths.data(), runConfig, runConfig.environment());
@@ -122,8 +122,7 @@ final class EngineCommands {
         Engine.Options options = unit.forApply(runConfig.options());
         unit.hooks("before init");
         mirror.layPlaceholders();
-        int init = process.start(engine.initWithoutBackend(options), EngineFiles.output(paths, "init"))
-                .waitFor();
+        int init = stop.await(process.start(engine.initWithoutBackend(options), EngineFiles.output(paths, "init")));
         if (init != 0) {
             return WrapperResult.by("init", init);
         }
@@ -137,10 +136,12 @@ final class EngineCommands {
         if (!isPlan(runConfig)) {
             return otherPlan();
         }
-        return WrapperResult.by(
-                "apply",
-                process.start(engine.apply(paths.plan(), runConfig.options()), EngineFiles.output(paths, "apply"))
-                        .waitFor());
+        return stop.isRequested()
+                ? WrapperResult.trouble("init", "stopped before the engine's apply began")
+                : WrapperResult.by(
+                        "apply",
+                        stop.await(process.start(
+                                engine.apply(paths.plan(), runConfig.options()), EngineFiles.output(paths, "apply"))));
     }
 
     private WrapperResult init(Mirror mirror, EngineProcess process, List<String> arguments, long end)

@@ -17,8 +17,8 @@ import java.util.concurrent.CountDownLatch;
 /**
  * Starts the engine, in a container without any token: as the wrapper of a plan, render or apply run, or as the render
  * container of an apply pod. The binary is hashed before it starts, and the plan file is hashed in this same process. A
- * plan or render that takes too long is killed. An apply is never signalled, and this process waits for it before
- * exiting, because even a graceful stop can orphan cloud resources.
+ * plan or render that takes too long is killed. An apply is signalled only when a person stops it. When its pod is told
+ * to end, this process waits for the apply, because even a graceful stop can orphan cloud resources.
  */
 public final class EngineRun {
     /** Done and handed over. */
@@ -182,7 +182,17 @@ public final class EngineRun {
             variables.putAll(OutboundVariables.write(container, paths.scratch()));
             RunConfig prepared = runConfig.withEnvironment(variables);
             applying = apply;
-            return apply ? commands.apply(prepared) : commands.plan(prepared);
+            return apply ? apply(prepared, told.sidecar()) : commands.plan(prepared);
+        }
+    }
+
+    private WrapperResult apply(RunConfig runConfig, LoopbackClient sidecar) throws IOException, InterruptedException {
+        EngineStop stop = new EngineStop();
+        Thread watcher = stop.watch(sidecar);
+        try {
+            return commands.apply(runConfig, stop);
+        } finally {
+            watcher.interrupt();
         }
     }
 

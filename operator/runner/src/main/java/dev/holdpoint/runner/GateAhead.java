@@ -79,6 +79,11 @@ final class GateAhead implements ApplyGate {
     }
 
     @Override
+    public StopRequest stopRequest() {
+        return gate().stopRequest();
+    }
+
+    @Override
     public void report(ApplyProgress progress) {
         gate().report(progress);
     }

@@ -22,6 +22,7 @@ final class LoopbackServer implements AutoCloseable {
     static final String STATE = "/state";
     static final String RENDERED = "/control/rendered";
     static final String GO = "/control/go";
+    static final String STOP = "/control/stop";
     static final String ENDED = "/control/ended";
 
     static final byte[] LOOPBACK = {127, 0, 0, 1};
@@ -39,6 +40,7 @@ final class LoopbackServer implements AutoCloseable {
         server.createContext(STATE, exchange -> state(exchange, state));
         server.createContext(
                 RENDERED, exchange -> control(exchange, report -> handler.rendered(WrapperResult.decode(report))));
+        server.createContext(STOP, exchange -> control(exchange, report -> handler.stopRequest()));
         server.createContext(GO, exchange -> control(exchange, report -> handler.go()));
         server.createContext(
                 ENDED, exchange -> control(exchange, report -> handler.ended(WrapperResult.decode(report))));

@@ -14,6 +14,11 @@ interface RunHandler {
     /** The wrapper of an apply pod asks whether to start the engine; waits a while for the answer. */
     Reply go();
 
+    /** The wrapper of an apply pod asks whether a person has stopped the apply. */
+    default Reply stopRequest() {
+        return Reply.no("only an apply is stopped");
+    }
+
     /** The wrapper is done: hands over what there is. */
     Reply ended(WrapperResult ended);
 

@@ -27,6 +27,7 @@ public final class MemoryGate {
     public final List<ApplyOutcome> outcomes = new ArrayList<>();
     public final List<ApplyProgress> progress = new CopyOnWriteArrayList<>();
     public volatile boolean refusesProgress;
+    public volatile ApplyGate.StopRequest stop = ApplyGate.StopRequest.NONE;
 
     private boolean locked;
 
@@ -91,6 +92,11 @@ public final class MemoryGate {
         public boolean resume(long serialBefore) {
             held = held || isHeld();
             return held;
+        }
+
+        @Override
+        public StopRequest stopRequest() {
+            return stop;
         }
 
         @Override

@@ -64,7 +64,7 @@ final class ChangeStatusRule {
                                 """
                                 variables.edge != 'Rejected>Planning' || variables.attestor
                                   || object.?status.?round.orValue(0) > oldObject.?status.?round.orValue(0)""", "holdpoint/F5: a rejected round is not planned again; a new round must begin"),
-                        only("attestor", "approval", "votes"),
+                        only("attestor", "approval", "votes", "stop"),
                         only(
                                 "controller",
                                 "branch",

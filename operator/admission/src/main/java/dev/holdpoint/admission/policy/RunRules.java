@@ -142,8 +142,8 @@ final class RunRules {
                                 new Validation(
                                         "request.operation == 'UPDATE' || !variables.hurries || variables.ended"
                                                 + " || variables.attestor || variables.kubernetes",
-                                        "holdpoint/R2B: an apply is at work in this pod; killed, it leaves resources that no state"
-                                                + " knows. Leave out --grace-period and --force: it ends what it is doing"),
+                                        "holdpoint/R2B: an apply is running in this pod, and deleting it could leave resources that are in no state."
+                                                + " To end the apply, run `holdpoint stop CHANGE`, or comment `/holdpoint stop` on its pull request"),
                                 new Validation(
                                         "request.operation != 'UPDATE' || variables.kubernetes || (" + same + ")",
                                         "holdpoint/R2B: how an apply's pod fares is said by its node; look at the node")))

@@ -12,7 +12,9 @@ import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.adopt.AdoptCommand;
 import dev.holdpoint.cli.agent.AgentCommand;
 import dev.holdpoint.cli.approval.AllowCommand;
+import dev.holdpoint.cli.approval.PauseCommand;
 import dev.holdpoint.cli.approval.SkipStagingCommand;
+import dev.holdpoint.cli.approval.StopCommand;
 import dev.holdpoint.cli.approval.VoteCommand;
 import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.cli.check.ReviewCommand;
@@ -147,6 +149,17 @@ final class Commands {
                 "skip-staging",
                 "Signs that a change need not wait for staging.",
                 () -> new SkipStagingCommand());
+        list(Group.APPROVE, "stop", "Interrupts a running apply.", () -> new StopCommand(UserSession.ofProcess()));
+        list(
+                Group.APPROVE,
+                "pause",
+                "Starts no further applies until resume.",
+                () -> new PauseCommand(UserSession.ofProcess(), true));
+        list(
+                Group.APPROVE,
+                "resume",
+                "Lets paused applies start.",
+                () -> new PauseCommand(UserSession.ofProcess(), false));
         list(Group.APPROVE, "why", "Says what a change is waiting for.", () -> new WhyCommand());
         list(Group.APPROVE, "console", "Serves the read-only web console.", () -> new ConsoleCommand());
 

@@ -13,6 +13,7 @@ import dev.holdpoint.api.DriftedResource;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.MemberStatus;
+import dev.holdpoint.api.ObstacleName;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.api.Phase;
@@ -129,6 +130,16 @@ class NotifierTest {
                         "alarm",
                         "apply-failed");
         assertThat(item(5).path("detail").asText()).contains("access denied").doesNotContain(KEY);
+    }
+
+    @Test
+    void a_lost_apply_pod_is_reported_at_once_with_the_command_that_helps() {
+        create("lost", Phase.Applying, "platform");
+        edit("lost", status -> status.obstacle = ObstacleName.PodLost);
+        shop.run(3, 10);
+
+        assertThat(webhook.events()).containsExactly("administrator-needed");
+        assertThat(item(0).path("command").asText()).startsWith("holdpoint state unlock ");
     }
 
     @Test

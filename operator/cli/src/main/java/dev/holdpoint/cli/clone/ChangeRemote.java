@@ -7,11 +7,13 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignaturePolicy;
+import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.RosterHistory;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -78,7 +80,24 @@ public record ChangeRemote(Clone local, String name) {
      */
     public Optional<Roster> roster() {
         return fetch(LedgerFolder.BRANCH.substring("refs/heads/".length()))
-                .flatMap(commit -> rosterEntry(commit).or(() -> new LedgerInClone(local, commit).carriedRoster()));
+                .flatMap(commit -> rosterEntry(commit)
+                        .or(() -> new LedgerInClone(local, commit)
+                                .recent()
+                                .flatMap(it -> RosterHistory.at(it, it.head().hex()))));
+    }
+
+    /** The ledger from its last checkpoint on, fetched now. Its signatures are not verified: the cluster decides what counts. */
+    public History ledger() {
+        String commit = fetch(LedgerFolder.BRANCH.substring("refs/heads/".length()))
+                .orElseThrow(
+                        () -> new UserError(
+                                Exit.BAD_INPUT,
+                                name
+                                        + " has no branch holdpoint-ledger; go to a clone of the repository that Holdpoint manages"));
+        return new LedgerInClone(local, commit)
+                .recent()
+                .orElseThrow(() -> new UserError(
+                        Exit.STALLED, "the branch holdpoint-ledger cannot be read; `holdpoint verify` says why"));
     }
 
     private Optional<Roster> rosterEntry(String commit) {

@@ -2,13 +2,12 @@ package dev.holdpoint.cli.clone;
 
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Chain;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Entry;
+import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
-import dev.holdpoint.settings.RosterHistory;
 import dev.holdpoint.settings.audit.LedgerProof;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,17 +87,22 @@ public record LedgerInClone(Clone local, String newest) {
         return local.git().attempt(command.toArray(String[]::new)).output().lines();
     }
 
-    /** The latest roster that the last checkpoint carries; empty if there is none that can be read. Nothing is verified. */
-    Optional<Roster> carriedRoster() {
+    /** The last checkpoint and the entries since; empty if they cannot be read. No signature is verified. */
+    Optional<History> recent() {
         try {
-            return local.file(newest, LedgerFolder.CHECKPOINT).isPresent()
-                            && LedgerFolder.read(local.files(newest))
-                                    instanceof LedgerFolder.Reading.Entries(var entries)
-                            && Chain.resume(entries.getFirst()) instanceof Chain.Result.Sound sound
-                    ? RosterHistory.at(sound.history(), sound.history().head().hex())
-                    : Optional.empty();
+            if (!(LedgerFolder.read(local.files(newest)) instanceof LedgerFolder.Reading.Entries(var entries))) {
+                return Optional.empty();
+            }
+            int resumed = local.file(newest, LedgerFolder.CHECKPOINT).isPresent() ? 1 : 0;
+            return sound(resumed == 0 ? new Chain.Result.Sound(Chain.empty(), false) : Chain.resume(entries.getFirst()))
+                    .flatMap(start -> sound(
+                            Chain.extend(start, entries.subList(resumed, entries.size()), (bytes, signature) -> true)));
         } catch (Clone.Odd e) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<History> sound(Chain.Result result) {
+        return result instanceof Chain.Result.Sound sound ? Optional.of(sound.history()) : Optional.empty();
     }
 }

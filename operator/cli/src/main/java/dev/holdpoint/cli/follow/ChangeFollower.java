@@ -134,7 +134,10 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
         if (List.of(Phase.Applying, Phase.Applied, Phase.Failed).contains(phase)) {
             throw new UserError(
                     Exit.REFUSED,
-                    change + " is " + phase + ", so it is too late to withdraw it; to undo it, propose a new change");
+                    change + " is " + phase + ", so it is too late to withdraw it; "
+                            + (phase == Phase.Applying
+                                    ? "an approver can interrupt the apply with `holdpoint stop " + change + "`"
+                                    : "to undo it, propose a new change"));
         }
         if (found.getSpec().withdrawal != null || ChangeStanding.of(found) == ChangeStanding.closed) {
             return ChangeReport.of(found);

@@ -9,6 +9,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.review.text.ApproverCommand;
+import dev.holdpoint.review.text.ObstacleText;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,7 +69,8 @@ public record ChangeReport(
         @JsonPropertyDescription("The number of older entries that are left out for size. The pull request has them.")
         Integer feedbackOmitted,
 
-        @JsonPropertyDescription("How to revise a rejected change.")
+        @JsonPropertyDescription(
+                "How to revise a rejected change, or what a person can do about a run that does not start or end.")
         String advice,
 
         @JsonPropertyDescription("Seconds that each finished step of this round took, in their order.")
@@ -119,7 +121,9 @@ public record ChangeReport(
                 ChangeState.waitsForBranchRules(change) ? Boolean.TRUE : null,
                 feedback,
                 written.size() > feedback.size() ? written.size() - feedback.size() : null,
-                ChangeFeedback.advice(change).orElse(null),
+                ChangeFeedback.advice(change)
+                        .or(() -> ObstacleText.of(change).map(it -> it.advice() + " " + it.command()))
+                        .orElse(null),
                 stepSeconds(status));
     }
 

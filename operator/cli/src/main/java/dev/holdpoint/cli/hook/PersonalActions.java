@@ -18,6 +18,9 @@ final class PersonalActions {
             "withdraw",
             "allow",
             "skip-staging",
+            "stop",
+            "pause",
+            "resume",
             "guard",
             "init",
             "install",
@@ -36,6 +39,9 @@ final class PersonalActions {
     private static final Pattern PERMISSION = Pattern.compile(
             "(?i)(?:^(?:-[bm])?|(?:body|message)\\W{1,5})\\s*/holdpoint\\s+(?:allow|plan\\s(?:[^\\n]{0,999}\\s)?(?:[0-9a-f]{40}|\uE000))"
                     + "|\uE000_+(?:cat_+[a-z]+|echo|printf)_+holdpoint_(?:allow|plan_[0-9a-f]{40})");
+
+    private static final Pattern STOP = Pattern.compile(
+            "(?i)(?:^(?:-[bm])?|(?:body|message)\\W{1,5})\\s*/holdpoint\\s+stop|\uE000_+(?:cat_+[a-z]+|echo|printf)_+holdpoint_stop");
 
     private static final Pattern APPROVAL_PATH = Pattern.compile("merge_requests/[^/]+/approve\\b");
     private static final Pattern REVIEW_PATH = Pattern.compile("pulls/[^/]+/reviews|(?:add|submit)PullRequestReview");
@@ -88,16 +94,22 @@ final class PersonalActions {
         }
         boolean comments =
                 group.equals("comment") || Set.of("comment", "note", "review").contains(verb);
-        return comments && mentions(PERMISSION, arguments, input)
-                ? deny(Kind.PERSON, "/holdpoint allow")
-                : Optional.empty();
+        return comments ? comment(arguments, input) : Optional.empty();
+    }
+
+    private static Optional<HookDenial> comment(ProgramArguments arguments, List<String> input) {
+        if (mentions(STOP, arguments, input)) {
+            return deny(Kind.PERSON, "/holdpoint stop");
+        }
+        return mentions(PERMISSION, arguments, input) ? deny(Kind.PERSON, "/holdpoint allow") : Optional.empty();
     }
 
     /** For a call of the forge's API, as by {@code gh api} or {@code curl}. */
     static Optional<HookDenial> request(String program, ProgramArguments arguments, List<String> input) {
-        if (mentions(PERMISSION, arguments, input)
+        Optional<HookDenial> comment = comment(arguments, input);
+        if (comment.isPresent()
                 && arguments.words().stream().anyMatch(word -> word.matches("(?s).*(/comments|/notes|graphql).*"))) {
-            return deny(Kind.PERSON, "/holdpoint allow");
+            return comment;
         }
         if (mentions(APPROVAL_PATH, arguments, List.of())
                 || (mentions(REVIEW_PATH, arguments, input) && mentions(APPROVAL_EVENT, arguments, input))) {

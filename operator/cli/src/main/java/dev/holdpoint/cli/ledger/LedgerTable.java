@@ -6,6 +6,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
+import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
@@ -73,6 +74,12 @@ final class LedgerTable {
                 "carries the entries since " + checkpoint.horizon()
                         + " and the older ones that are still needed; the rest is in commit "
                         + checkpoint.archive().substring(0, SHORT);
+            case Intervention it ->
+                it.change()
+                                .map(change -> change.change() + " round " + change.round() + ": ")
+                                .orElse("")
+                        + it.words()
+                        + (it.request().isPresent() ? "" : " (comment, witnessed by the attestor)");
             case PodIntended intended ->
                 "order " + intended.place().order() + " of " + intended.place().stack() + " goes to the pod "
                         + intended.podUid();

@@ -11,6 +11,8 @@ import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Fact;
+import dev.holdpoint.core.ledger.Intervention;
+import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
@@ -95,6 +97,11 @@ final class Waiting {
             unsatisfied("no preview is published on its branch");
         } else {
             published(round.get(), now);
+            Interventions interventions = new Interventions(ledger.history());
+            ledger.history().polls(round.get().template().subject().uid()).stream()
+                    .findFirst()
+                    .flatMap(poll -> interventions.pause(poll.stack()))
+                    .ifPresent(pause -> unsatisfied(pause.words()));
         }
         return new Answer(List.copyOf(lines), next);
     }
@@ -126,6 +133,7 @@ final class Waiting {
             case ReviewWitnessed review -> Optional.empty();
             case PlanApproved approved -> Optional.empty();
             case PodIntended intended -> Optional.empty();
+            case Intervention intervention -> Optional.empty();
             case Checkpoint checkpoint -> Optional.empty();
             case SettingsRecorded settings -> Optional.empty();
         };
@@ -278,6 +286,9 @@ final class Waiting {
                 .ifPresentOrElse(
                         pod -> satisfied("the pod " + pod + " may apply it"),
                         () -> unsatisfied("no pod was named to apply it yet"));
+        new Interventions(ledger.history())
+                .stops(approved.template().subject().uid(), approved.template().round())
+                .forEach(stop -> unsatisfied(stop.words()));
         unsatisfied("its end is not recorded yet");
     }
 

@@ -6,6 +6,7 @@ import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Entry;
+import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
@@ -35,9 +36,9 @@ record LedgerItem(
                 ShownTime.of(entry.time(), now),
                 switch (entry.kind()) {
                     case APPROVED, APPLIED -> Badge.good(kind);
-                    case REFUSED, FAILED -> Badge.bad(kind);
+                    case REFUSED, FAILED, STOP, KILL, PAUSE -> Badge.bad(kind);
                     case VOTE, REVIEW -> Badge.busy(kind);
-                    case SETTINGS, INTENT, ENDED, CHECKPOINT -> Badge.plain(kind);
+                    case SETTINGS, RESUME, INTENT, ENDED, CHECKPOINT -> Badge.plain(kind);
                 },
                 sentence(proven),
                 entry.field("Change"),
@@ -61,6 +62,7 @@ record LedgerItem(
             case PlanApproved it -> "Plan of" + round + " approved " + by(it.ballot());
             case ChangeRefused it -> "Refused in" + round + ": " + String.join(", ", it.rules());
             case Checkpoint it -> "Checkpoint: applies verify the ledger from here on";
+            case Intervention it -> it.words();
             case PodIntended it -> "Apply " + it.place().order() + " granted to its pod";
             case ChangeEnded it ->
                 it.end().phase()

@@ -2,6 +2,7 @@ package dev.holdpoint.controller.notifications;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.ObstacleName;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupMember;
@@ -10,6 +11,7 @@ import dev.holdpoint.ports.notifications.Notification;
 import dev.holdpoint.ports.notifications.Notification.Reason;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.text.ApproverCommand;
+import dev.holdpoint.review.text.ObstacleText;
 import dev.holdpoint.review.text.Sentences;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +51,7 @@ final class ChangeNotifications {
         return status != null
                 && (waitsFor(status.nextActor, Actor.APPROVERS)
                         || waitsFor(status.nextActor, Actor.PLATFORM)
+                        || status.obstacle == ObstacleName.PodPending
                         || isRecentFailure(status, now));
     }
 
@@ -87,7 +90,14 @@ final class ChangeNotifications {
         // A split change repeats the status of its members, which are reported themselves.
         boolean split = status.members != null;
         String ownActor = !split ? status.nextActor : status.pullRequest == null ? null : status.pullRequest.nextActor;
-        if (waitsFor(ownActor, Actor.PLATFORM)) {
+        if (!split
+                && status.obstacle != null
+                && (status.obstacle == ObstacleName.PodPending || waitsFor(ownActor, Actor.PLATFORM))) {
+            add(
+                    Reason.ADMINISTRATOR,
+                    "administrator/" + round + "-" + ChangeGroup.phase(change) + "-" + status.obstacle,
+                    message);
+        } else if (waitsFor(ownActor, Actor.PLATFORM)) {
             if (message.startsWith("alarm: ")) {
                 add(Reason.ALARM, "alarm/" + round, message);
             } else {
@@ -140,7 +150,12 @@ final class ChangeNotifications {
                 Optional.ofNullable(status.tier).map(tier -> Sentences.word(tier.name())),
                 detail,
                 Optional.ofNullable(status.pullRequest).map(pull -> pull.url),
-                ApproverCommand.of(change).filter(any -> forApprovers));
+                forApprovers
+                        ? ApproverCommand.of(change)
+                        : ObstacleText.of(change).map(ObstacleText::command));
+        // An autoscaler usually finds a node within the delay.
+        boolean mayPass = reason == Reason.ADMINISTRATOR
+                && (status.obstacle == null || status.obstacle == ObstacleName.PodPending);
         String group = ChangeGroup.isMember(change)
                 ? namespace + "/" + change.getMetadata().getLabels().getOrDefault(ChangeGroup.LABEL, uid)
                 : uid;
@@ -150,7 +165,7 @@ final class ChangeNotifications {
                 item,
                 uid,
                 key,
-                reason == Reason.ADMINISTRATOR ? ADMINISTRATOR_DELAY : PendingNotification.SHORT_DELAY,
+                mayPass ? ADMINISTRATOR_DELAY : PendingNotification.SHORT_DELAY,
                 group,
                 forApprovers ? ChangeGroup.stacksOf(change) : List.of()));
     }

@@ -2,12 +2,15 @@ package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PermissionStatus;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.review.text.GroupText;
 import dev.holdpoint.review.text.PermissionText;
 import dev.holdpoint.review.text.PullRequestNotices;
@@ -90,6 +93,8 @@ final class CommentCommands {
                 case CommentCommand.Why why -> reply(discussion, command, () -> why(discussion, changes));
                 case CommentCommand.Allow allow ->
                     reply(discussion, command, () -> allow(discussion, command, allow, changes));
+                case CommentCommand.Stop stop ->
+                    reply(discussion, command, () -> stop(discussion, command, stop, changes));
                 case CommentCommand.Request other
                 when !stacks.stream().allMatch(stack -> discussion.mayCommand(command.author(), stack)) ->
                     reject(discussion, command, Problem.NOT_YOURS);
@@ -155,6 +160,26 @@ final class CommentCommands {
             status.allowedBy = person.get();
         });
         return "This commit will be planned. The plan still needs approval.\n";
+    }
+
+    /** Only answers. The attestor reads the same comment with its own token, and stops the apply. */
+    private static String stop(
+            Discussion discussion,
+            CommentCommand command,
+            CommentCommand.Stop stop,
+            List<InfrastructureChange> changes) {
+        List<InfrastructureChange> stoppable = changes.stream()
+                .filter(change -> stop.isFor(change)
+                        || (change.getStatus() != null
+                                && change.getStatus().stop != null
+                                && ChangeGroup.phase(change) == Phase.Failed))
+                .toList();
+        if (stoppable.isEmpty()) {
+            return PullRequestNotices.reply(Problem.NOTHING_TO_STOP, "");
+        }
+        return stoppable.stream().anyMatch(change -> discussion.isApprover(command.author(), ChangeGroup.stack(change)))
+                ? PullRequestNotices.stopping(stop.kill())
+                : PullRequestNotices.reply(Problem.MAY_NOT_STOP, "");
     }
 
     private String withdraw(Discussion discussion, CommentCommand command, List<InfrastructureChange> changes) {

@@ -6,6 +6,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import java.util.Optional;
 
 /** After a failed apply, an agent's pull request stays open so that a comment can plan its edits again. */

@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.controller.unapplied.UnappliedChanges;
 import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.review.text.PullRequestNotices;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;
 import java.util.List;

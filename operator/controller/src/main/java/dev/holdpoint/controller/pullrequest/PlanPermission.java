@@ -4,6 +4,7 @@ import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.settings.RecordedStack;
 import java.util.Collections;
 import java.util.HashSet;

@@ -15,6 +15,7 @@ import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;
 import dev.holdpoint.settings.RecordedStack;
 import java.util.ArrayList;

@@ -13,6 +13,7 @@ import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ParentChanges;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.review.text.GroupText;
 import dev.holdpoint.review.text.PullRequestNotices;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;

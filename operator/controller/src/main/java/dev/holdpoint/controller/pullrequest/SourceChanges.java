@@ -14,6 +14,7 @@ import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;

@@ -9,6 +9,7 @@ import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

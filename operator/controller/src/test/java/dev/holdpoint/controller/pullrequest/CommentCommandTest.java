@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;
 import java.time.Instant;
 import java.util.List;

@@ -27,7 +27,7 @@ public sealed interface ApplyRun {
      */
     record Started(String podUid, Optional<Instant> since) implements ApplyRun {}
 
-    /** It holds the lock for longer than an apply of this stack may take. It is never stopped for that. */
+    /** It holds the lock for longer than an apply of this stack may take. Only a person stops it for that. */
     record Overdue(String podUid, Instant since, long limitSeconds) implements ApplyRun {}
 
     /** Its pod works for longer than it may and has not taken the lock. */
@@ -55,6 +55,13 @@ public sealed interface ApplyRun {
         }
     }
 
-    /** The pod is gone, but its credentials may still live until then. */
-    record Leaving(String podUid, Instant until) implements ApplyRun {}
+    /** Its pod has the lock, on a node that does not respond. The engine may still be running. */
+    record Unreachable(String podUid, String why) implements ApplyRun {}
+
+    /**
+     * The pod is gone, but its credentials may still live until then.
+     *
+     * @param lost how the pod ended, if it still has the lock
+     */
+    record Leaving(String podUid, Instant until, Optional<String> lost) implements ApplyRun {}
 }

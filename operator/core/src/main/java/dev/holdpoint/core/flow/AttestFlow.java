@@ -80,10 +80,10 @@ public final class AttestFlow {
                         "the attestor is rendering the plan to verify the review",
                         Actor.HOLDPOINT);
             case Run.Queued queued ->
-                waits(
-                        "the attestor is rendering the plan to verify the review"
-                                + (queued.why().isEmpty() ? "" : "; its run waits for a node: " + queued.why()),
-                        Actor.HOLDPOINT);
+                queued.waiting(
+                        new AttestStep.Wait(),
+                        "the attestor's render run",
+                        "the attestor is rendering the plan to verify the review");
             case Run.Running running ->
                 waits("the attestor is rendering the plan to verify the review", Actor.HOLDPOINT);
             case Run.Delivered delivered -> waits("the attestor is verifying the review", Actor.HOLDPOINT);

@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param mergedSeen whether the edits are on the base branch, seen in Git
  * @param unmerged whether the stack still waits for this order's merge
  * @param groupHold why the other stacks that are planned together with this one delay its order
+ * @param stop whether a person has stopped the apply
  */
 public record AttestSnapshot(
         FlowPhase stage,
@@ -45,4 +46,5 @@ public record AttestSnapshot(
         boolean unrecordedRefusal,
         boolean mergedSeen,
         boolean unmerged,
-        LazyFact<Optional<Hold>> groupHold) {}
+        LazyFact<Optional<Hold>> groupHold,
+        StopView stop) {}

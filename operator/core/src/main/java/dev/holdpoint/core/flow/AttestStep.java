@@ -32,6 +32,12 @@ public sealed interface AttestStep {
     /** Push order and pod to the ledger: only that pod may claim. */
     record PushIntent(long order, String podUid) implements Append {}
 
+    /** Append a person's request to stop the apply, or to kill its engine. */
+    record RecordStop() implements Append {}
+
+    /** Write the recorded stop to the status, where the apply pod sees it. */
+    record MarkStopping() implements AttestStep {}
+
     /** Delete the grant once the order is claimed or the change has ended. */
     record DropGrant() implements AttestStep {}
 

@@ -182,6 +182,7 @@ public final class Flow {
                 decision(new Step.Wait(), "the apply run is about to take the lock", Actor.HOLDPOINT);
             case ApplyRun.Idle idle ->
                 decision(new Step.Wait(), "the apply pod has not taken the lock", Actor.HOLDPOINT);
+            case ApplyRun.Unreachable unreachable -> decision(new Step.Wait(), unreachable.why(), Actor.PLATFORM);
             case ApplyRun.Overdue overdue ->
                 decision(
                         new Step.Wait(),
@@ -224,7 +225,7 @@ public final class Flow {
                         Actor.HOLDPOINT);
             case QueuePosition.Clear clear ->
                 decision(new Step.StartApply(), "approved; starting the apply run", Actor.HOLDPOINT);
-            case QueuePosition.Busy busy -> decision(new Step.Wait(), busy.why(), Actor.HOLDPOINT);
+            case QueuePosition.Busy busy -> busy.waiting("");
         };
     }
 

@@ -1,10 +1,21 @@
 package dev.holdpoint.core.flow;
 
+import java.util.Optional;
+
 /**
  * A state machine's decision: the next step, the reason for it, and who must act.
  *
  * @param step the only effect of this reconcile
  * @param because one sentence for the change's status
  * @param next who must act for the change to move on
+ * @param obstacle present if a command can help
  */
-public record FlowDecision<S>(S step, String because, Actor next) {}
+public record FlowDecision<S>(S step, String because, Actor next, Optional<RunObstacle> obstacle) {
+    public FlowDecision(S step, String because, Actor next) {
+        this(step, because, next, Optional.empty());
+    }
+
+    FlowDecision<S> with(RunObstacle found) {
+        return new FlowDecision<>(step, because, next, Optional.of(found));
+    }
+}

@@ -4,6 +4,7 @@ import static dev.holdpoint.core.flow.AttestFlow.decision;
 import static dev.holdpoint.core.flow.AttestFlow.waits;
 
 import dev.holdpoint.core.flow.AttestStep.MarkFailed.Done;
+import java.util.Optional;
 
 /** The attestor's steps for a numbered order, from naming its pod until its lock is released. */
 final class OrderFlow {
@@ -25,8 +26,42 @@ final class OrderFlow {
                     "recording approvals and rejections that arrived after the approval",
                     Actor.HOLDPOINT);
         }
-        long order = seen.order().get();
+        return orStop(
+                seen,
+                unstartedStop(seen)
+                        .orElseGet(() -> beforeLock(seen, seen.order().get())));
+    }
+
+    /** A stop is reported before anything else. A request is looked for only when nothing else is to be done. */
+    private static FlowDecision<AttestStep> orStop(AttestSnapshot seen, FlowDecision<AttestStep> otherwise) {
+        StopView stop = seen.stop();
+        if (stop.recorded().isPresent() && !stop.reported()) {
+            return decision(new AttestStep.MarkStopping(), stop.recorded().get().words(), Actor.HOLDPOINT);
+        }
+        boolean idle = otherwise.step() instanceof AttestStep.Wait && !(seen.apply() instanceof ApplyRun.Leaving);
+        return idle && stop.requested().get()
+                ? decision(new AttestStep.RecordStop(), "recording a request to stop the apply", Actor.HOLDPOINT)
+                : otherwise;
+    }
+
+    /** A pod that is already running finds the stop in the ledger before it starts its engine. */
+    private static Optional<FlowDecision<AttestStep>> unstartedStop(AttestSnapshot seen) {
+        return seen.stop().recorded().flatMap(stop -> {
+            if (seen.apply() instanceof ApplyRun.Starting starting
+                    && !starting.podUid().isEmpty()) {
+                return Optional.of(decision(
+                        new AttestStep.RemoveUnstartedPod(starting.podUid()),
+                        stop.words() + "; its pod is removed",
+                        Actor.HOLDPOINT));
+            }
+            boolean noPod = seen.apply() instanceof ApplyRun.NotStarted || seen.apply() instanceof ApplyRun.Starting;
+            return noPod ? Optional.of(nothingDone(stop.words())) : Optional.empty();
+        });
+    }
+
+    private static FlowDecision<AttestStep> beforeLock(AttestSnapshot seen, long order) {
         return switch (seen.apply()) {
+            case ApplyRun.Unreachable unreachable -> unreachable(unreachable);
             case ApplyRun.NotStarted not -> waits("approved; waiting for the apply run", Actor.HOLDPOINT);
             case ApplyRun.Starting starting -> starting(seen, order, starting);
             case ApplyRun.Stuck stuck -> stuck(stuck);
@@ -60,7 +95,10 @@ final class OrderFlow {
             case NONE ->
                 seen.withdrawn()
                         ? waits("withdrawn; the apply run ended before it took the lock", Actor.HOLDPOINT)
-                        : nothingDone("the apply run ended before it took the lock");
+                        : nothingDone(seen.stop()
+                                .recorded()
+                                .map(StopView.Stop::words)
+                                .orElse("the apply run ended before it took the lock"));
         };
     }
 
@@ -76,8 +114,10 @@ final class OrderFlow {
         return starting.why().isEmpty()
                 ? waits("starting the apply pod", Actor.HOLDPOINT)
                 : waits(
-                        "the apply pod cannot start yet: " + starting.why() + "; given up at " + starting.until(),
-                        Actor.PLATFORM);
+                                "the apply pod cannot start yet: " + starting.why() + "; given up at "
+                                        + starting.until(),
+                                Actor.PLATFORM)
+                        .with(starting.podUid().isEmpty() ? RunObstacle.POD_DENIED : RunObstacle.POD_PENDING);
     }
 
     /** Until its pod is gone it could start after all; where there never was one, none has a right to claim. */
@@ -98,14 +138,26 @@ final class OrderFlow {
             return intent(seen, order, idle.podUid());
         }
         return waits(
-                "the apply pod was made at " + idle.since() + " and has not taken the lock; look at the pod "
-                        + idle.podUid()
-                        + " in holdpoint-runs-apply, whose sidecar logs the cause; when it is"
-                        + " deleted, the order ends and nothing was applied",
-                Actor.PLATFORM);
+                        "the apply pod was made at " + idle.since() + " and has not taken the lock; look at the pod "
+                                + idle.podUid()
+                                + " in holdpoint-runs-apply, whose sidecar logs the cause",
+                        Actor.PLATFORM)
+                .with(RunObstacle.OVERDUE);
+    }
+
+    private static FlowDecision<AttestStep> unreachable(ApplyRun.Unreachable run) {
+        return waits("the apply pod has the state lock, and " + run.why(), Actor.PLATFORM)
+                .with(RunObstacle.NODE_LOST);
     }
 
     private static FlowDecision<AttestStep> leaving(ApplyRun.Leaving leaving) {
+        if (leaving.lost().isPresent()) {
+            return waits(
+                            "the apply pod was lost: " + leaving.lost().get() + ". The stack stays locked until "
+                                    + leaving.until() + ", when the pod's cloud credentials have expired",
+                            Actor.PLATFORM)
+                    .with(RunObstacle.POD_LOST);
+        }
         return waits(
                 "the apply pod is gone; its credentials lapse at " + leaving.until()
                         + ", and the result is recorded then",
@@ -114,10 +166,10 @@ final class OrderFlow {
 
     private static FlowDecision<AttestStep> overdue(ApplyRun.Overdue overdue) {
         return waits(
-                "the apply run holds the lock since " + overdue.since() + ", longer than the " + overdue.limitSeconds()
-                        + " s that an apply of this stack may take; an apply is never stopped: look at its pod "
-                        + overdue.podUid() + " in holdpoint-runs-apply, and delete it only if it is hung",
-                Actor.PLATFORM);
+                        "the apply run holds the lock since " + overdue.since() + ", longer than the "
+                                + overdue.limitSeconds() + " s that an apply of this stack may take",
+                        Actor.PLATFORM)
+                .with(RunObstacle.OVERDUE);
     }
 
     private static FlowDecision<AttestStep> intent(AttestSnapshot seen, long order, String podUid) {
@@ -149,7 +201,12 @@ final class OrderFlow {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return waits("applying, but its progress cannot be read: " + not.why(), Actor.PLATFORM);
         }
+        return orStop(seen, underLock(seen));
+    }
+
+    private static FlowDecision<AttestStep> underLock(AttestSnapshot seen) {
         return switch (seen.apply()) {
+            case ApplyRun.Unreachable unreachable -> unreachable(unreachable);
             case ApplyRun.Finished finished -> remove(finished);
             case ApplyRun.Gone gone ->
                 gone.holdsLock()
@@ -157,8 +214,8 @@ final class OrderFlow {
                         : decision(
                                 new AttestStep.MarkFailed(
                                         Done.UNKNOWN,
-                                        "the apply pod is gone and wrote no outcome; its progress is unknown: the state"
-                                                + " contains what it stored; compare that with your infrastructure, then open a new change"),
+                                        "the apply pod was lost and wrote no outcome. The state has what it stored until then;"
+                                                + " compare that with your infrastructure before you plan again"),
                                 "the apply run ended without an outcome",
                                 Actor.REQUESTER);
             case ApplyRun.Leaving leaving -> leaving(leaving);
@@ -182,7 +239,17 @@ final class OrderFlow {
     private static FlowDecision<AttestStep> granted(AttestSnapshot seen, FlowDecision<AttestStep> otherwise) {
         return seen.granted()
                 ? decision(new AttestStep.DropGrant(), "applying: state lock acquired", Actor.HOLDPOINT)
-                : otherwise;
+                : seen.stop().recorded().map(OrderFlow::stopping).orElse(otherwise);
+    }
+
+    private static FlowDecision<AttestStep> stopping(StopView.Stop stop) {
+        return stop.kill()
+                ? waits(stop.words(), Actor.HOLDPOINT)
+                : waits(
+                                stop.words()
+                                        + "; the engine starts nothing new, ends its current operations and stores the state",
+                                Actor.HOLDPOINT)
+                        .with(RunObstacle.STOPPING);
     }
 
     static FlowDecision<AttestStep> free(ApplyRun.Gone gone) {

@@ -90,7 +90,7 @@ final class PlanningFlow {
     private static FlowDecision<Step> behind(ControllerSnapshot seen, FlowDecision<Step> otherwise) {
 
         return seen.lane() instanceof QueuePosition.Busy busy
-                ? decision(new Step.Wait(), "planned as soon as the stack is free: " + busy.why(), Actor.HOLDPOINT)
+                ? busy.waiting("planned as soon as the stack is free: ")
                 : afterImport(seen, otherwise);
     }
 
@@ -151,10 +151,8 @@ final class PlanningFlow {
         };
     }
 
-    /** It counts as being started until the cluster has looked for a node: most find one in a moment. */
     private static FlowDecision<Step> queued(String what, Run.Queued run) {
-        String because = run.why().isEmpty() ? "starting " + what : what + " waits for a node: " + run.why();
-        return decision(new Step.Wait(), because, Actor.HOLDPOINT);
+        return run.waiting(new Step.Wait(), what, "starting " + what);
     }
 
     private static FlowDecision<Step> resting(String what, Run.Resting run) {

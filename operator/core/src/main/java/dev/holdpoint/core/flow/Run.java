@@ -13,8 +13,25 @@ public sealed interface Run {
      *
      * @param since when its Job was made
      * @param why what it waits for, in the cluster's words; empty while nobody looked for a node
+     * @param denied whether the API server refuses its pod
      */
-    record Queued(int attempt, Instant since, String why) implements Run {}
+    record Queued(int attempt, Instant since, String why, boolean denied) implements Run {
+        public Queued(int attempt, Instant since, String why) {
+            this(attempt, since, why, false);
+        }
+
+        /** @param starting the message until the cluster has looked for a node: most runs find one in a moment */
+        <S> FlowDecision<S> waiting(S wait, String run, String starting) {
+            if (denied) {
+                return new FlowDecision<>(wait, "the pod of " + run + " is denied: " + why, Actor.PLATFORM)
+                        .with(RunObstacle.POD_DENIED);
+            }
+            return why.isEmpty()
+                    ? new FlowDecision<>(wait, starting, Actor.HOLDPOINT)
+                    : new FlowDecision<>(wait, run + " waits for a node: " + why, Actor.HOLDPOINT)
+                            .with(RunObstacle.POD_PENDING);
+        }
+    }
 
     /** Its pod has a node and may still deliver. */
     record Running(int attempt) implements Run {}

@@ -80,6 +80,8 @@ final class Compaction {
         heads.addAll(needs.heads());
         heads.addAll(moments);
         BitSet kept = new BitSet();
+        // A resume is carried too, or the tag of the pause before it could be pushed again.
+        List<Intervention> pauses = new Interventions(history).decisive();
         for (int i = 0; i < entries.size(); i++) {
             Proven proven = entries.get(i);
             Sha256 digest = proven.entry().digest();
@@ -88,7 +90,10 @@ final class Compaction {
             if (moments.contains(digest)) {
                 baselines.values().forEach(baseline -> baseline.addTo(changes));
             }
-            if (i >= old || heads.contains(digest) || proven.fact() instanceof SettingsRecorded) {
+            if (i >= old
+                    || heads.contains(digest)
+                    || proven.fact() instanceof SettingsRecorded
+                    || pauses.contains(proven.fact())) {
                 kept.set(i);
                 changeOf(proven).ifPresent(changes::add);
             }

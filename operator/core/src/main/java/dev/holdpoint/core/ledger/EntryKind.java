@@ -24,6 +24,14 @@ public enum EntryKind {
     FAILED,
     /** A change ended without an apply. */
     ENDED,
+    /** A person stopped an apply. */
+    STOP,
+    /** A person killed the engine of an apply that was stopped. */
+    KILL,
+    /** A person paused applies. */
+    PAUSE,
+    /** A person resumed applies. */
+    RESUME,
     /** The earlier entries that later decisions need. */
     CHECKPOINT;
 

@@ -32,6 +32,8 @@ final class EntryLog {
         record Ends(String stack) implements Key {}
 
         record Settings(String kind, String name) implements Key {}
+
+        record Pauses() implements Key {}
     }
 
     /** The positions of one key, newest first. */
@@ -111,6 +113,7 @@ final class EntryLog {
                     case VoteRecorded it -> List.of();
                     case ReviewWitnessed it -> List.of();
                     case ChangeRefused it -> List.of();
+                    case Intervention it -> it.action().endsApply() ? List.of() : List.of(new Key.Pauses());
                     case Checkpoint it -> List.of();
                 });
         return keys;

@@ -16,6 +16,7 @@ public sealed interface Fact
                 PlanApproved,
                 PodIntended,
                 ChangeEnded,
+                Intervention,
                 Checkpoint {
 
     /** Which kind of entry holds it. */
@@ -49,6 +50,7 @@ public sealed interface Fact
                 case APPROVED -> PlanApproved.read(in);
                 case INTENT -> PodIntended.read(in);
                 case APPLIED, FAILED, ENDED -> ChangeEnded.read(in);
+                case STOP, KILL, PAUSE, RESUME -> Intervention.read(in);
                 case CHECKPOINT -> Checkpoint.read(in);
             };
             // One spelling: what would be written differently, or says more, is not what we wrote.

@@ -80,6 +80,12 @@ public interface History {
     /** The pod that may claim this order of this stack. */
     Optional<String> intent(String stack, long order);
 
+    /** The entries that stop an apply of this change, oldest first. See {@link Interventions}. */
+    List<Intervention> stops(String changeUid);
+
+    /** The entries that pause or resume applies, newest first. See {@link Interventions}. */
+    List<Intervention> pauses();
+
     /** Whether it is recorded that this round was refused. */
     boolean refused(String changeUid, int round);
 

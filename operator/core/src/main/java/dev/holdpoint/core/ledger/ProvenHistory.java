@@ -241,6 +241,16 @@ final class ProvenHistory implements History {
     }
 
     @Override
+    public List<Intervention> stops(String changeUid) {
+        return of(changeUid, Intervention.class);
+    }
+
+    @Override
+    public List<Intervention> pauses() {
+        return log().newest(new EntryLog.Key.Pauses(), Intervention.class).toList();
+    }
+
+    @Override
     public boolean refused(String changeUid, int round) {
         return of(changeUid, ChangeRefused.class).stream()
                 .anyMatch(it -> it.subject().round() == round);

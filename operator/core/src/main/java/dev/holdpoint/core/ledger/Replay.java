@@ -42,6 +42,7 @@ final class Replay {
             case PodIntended it -> intent(it);
             case ChangeRefused it -> refused(it);
             case ChangeEnded it -> ended(it);
+            case Intervention it -> it.change().flatMap(change -> stop(it, change));
             case Checkpoint it -> checkpoint(it, time);
         };
         if (problem.isEmpty()) {
@@ -163,6 +164,14 @@ final class Replay {
             return Optional.of(order + " was given to the pod " + other.get() + " before; one order has one pod");
         }
         return wrongUnless(history.approval(intent.place()).isPresent(), order + " was never approved");
+    }
+
+    private Optional<String> stop(Intervention stop, ChangeEnded.Subject change) {
+        int earlier =
+                new Interventions(history).stops(change.uid(), change.round()).size();
+        return wrongUnless(
+                !history.ended(change.uid()) && earlier == (stop.kind() == EntryKind.KILL ? 1 : 0),
+                "an apply that has not ended is stopped once, and can then be killed once");
     }
 
     private Optional<String> ended(ChangeEnded end) {

@@ -62,6 +62,11 @@ public record PlannedAction(
         return mode == Mode.MANAGED;
     }
 
+    /** Whether it is replaced because the state marks it as tainted. */
+    public boolean isTainted() {
+        return reason.equals("replace_because_tainted");
+    }
+
     /** Whether its address changes, alone or with other things. */
     public boolean moves() {
         return previousAddress.isPresent();

@@ -64,6 +64,7 @@ class FlowTranscriptTest {
 
     private static String show(FlowDecision<?> decision) {
         String step = decision.step().toString().replaceFirst("^(\\w+)\\[\\]$", "$1");
-        return step + " | " + decision.because() + " | " + decision.next().word();
+        return step + " | " + decision.because() + " | " + decision.next().word()
+                + decision.obstacle().map(it -> " | " + it).orElse("");
     }
 }

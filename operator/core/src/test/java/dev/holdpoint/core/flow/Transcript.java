@@ -68,7 +68,8 @@ final class Transcript {
                 "yes".equals(f.get("reported")),
                 f.getOrDefault("lane", "clear").equals("clear")
                         ? new QueuePosition.Clear()
-                        : new QueuePosition.Busy(f.get("lane")),
+                        : new QueuePosition.Busy(
+                                f.get("lane"), QueuePosition.Busy.Cause.valueOf(f.getOrDefault("cause", "ORDER"))),
                 new ImportStatus.NotNeeded(),
                 apply(f.getOrDefault("apply", "none")),
                 f.getOrDefault("merged", "no").equals("yes"),
@@ -110,7 +111,11 @@ final class Transcript {
                 f.getOrDefault("refusal", "recorded").equals("new"),
                 f.getOrDefault("merged", "no").equals("yes"),
                 f.getOrDefault("unmerged", "no").equals("yes"),
-                new LazyFact<>(() -> group(f).beforeOrder("app")));
+                new LazyFact<>(() -> group(f).beforeOrder("app")),
+                new StopView(
+                        expensive(f, "stop").map(words -> new StopView.Stop(words, words.contains("kill"))),
+                        "yes".equals(f.get("marked")),
+                        new LazyFact<>(() -> expensive(f, "request").isPresent())));
     }
 
     /** The value {@code unasked} fails a decision that reads the fact. */
@@ -167,6 +172,7 @@ final class Transcript {
             case "none" -> new Run.NotStarted(1);
             // queued:2:why is the second attempt; nothing after the last colon while nobody looked for a node
             case "queued" -> new Run.Queued(Integer.parseInt(parts[1]), Instant.EPOCH, parts[2]);
+            case "denied" -> new Run.Queued(1, Instant.EPOCH, parts[1], true);
             case "running" -> new Run.Running(Integer.parseInt(parts[1]));
             case "delivered" -> new Run.Delivered();
             case "rejected" -> new Run.Rejected(List.of(objection(parts[1])));
@@ -236,7 +242,9 @@ final class Transcript {
             case "gone" -> new ApplyRun.Gone(parts[1], ApplyRun.Gone.Claim.NONE);
             case "gone-claimed" -> new ApplyRun.Gone(parts[1], ApplyRun.Gone.Claim.ENDED);
             case "gone-holding" -> new ApplyRun.Gone(parts[1], ApplyRun.Gone.Claim.HELD);
-            case "leaving" -> new ApplyRun.Leaving("pod", Instant.parse(parts[1]));
+            case "leaving" -> new ApplyRun.Leaving("pod", Instant.parse(parts[1]), Optional.empty());
+            case "lost" -> new ApplyRun.Leaving("pod", Instant.parse("2026-11-20T13:00:00Z"), Optional.of(parts[1]));
+            case "unreachable" -> new ApplyRun.Unreachable("pod", parts[1]);
             default -> throw new IllegalArgumentException("apply " + text);
         };
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * The status of a run, read from its Job and pod. A finished Job is not a success; only a delivered result counts. A
  * Job can be {@code Complete} even though its sidecar's last delivery failed.
  */
-record JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk) {
+record JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk, Optional<Runs.Unstarted> withoutPod) {
     /** Label that the job controller sets on pods. */
     static final String JOB_NAME = "batch.kubernetes.io/job-name";
 
@@ -34,6 +34,10 @@ record JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk) {
 
     /** How every container begins. */
     private static final Set<String> BEGINNING = Set.of("PodInitializing", "ContainerCreating");
+
+    JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk) {
+        this(job, pod, desk, Optional.empty());
+    }
 
     static int attempt(Job job) {
         return Integer.parseInt(labels(job).getOrDefault(RunLabels.ATTEMPT, "0"));
@@ -102,24 +106,30 @@ record JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk) {
         if (pod.filter(JobObservation::rendererRan).isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(new Runs.Unstarted(whatItWaitsFor()));
+        return withoutPod.or(() -> Optional.of(
+                new Runs.Unstarted(unscheduled().or(this::waitingContainer).orElse(""))));
     }
 
     private Optional<Runs.Unstarted> unplaced() {
         return pod.map(Pod::getSpec).map(PodSpec::getNodeName).isPresent()
-                ? Optional.empty()
-                : Optional.of(new Runs.Unstarted(unscheduled().orElse("")));
+                ? pod.filter(JobObservation::isUnreachable)
+                        .map(it -> new Runs.Unstarted("the node " + it.getSpec().getNodeName() + " does not respond"))
+                : withoutPod.or(
+                        () -> Optional.of(new Runs.Unstarted(unscheduled().orElse(""))));
+    }
+
+    /** A kubelet sets both conditions together. The node controller clears only Ready, for the pods of a silent node. */
+    private static boolean isUnreachable(Pod pod) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status -> status.getConditions().stream())
+                .map(condition -> condition.getType() + "=" + condition.getStatus())
+                .toList()
+                .containsAll(List.of("Ready=False", "ContainersReady=True"));
     }
 
     private Instant made() {
         String created = job.getMetadata().getCreationTimestamp();
         return created == null ? Instant.EPOCH : Instant.parse(created);
-    }
-
-    private String whatItWaitsFor() {
-        return pod.isEmpty()
-                ? "the cluster made no pod for its Job " + job.getMetadata().getName() + " (see the events of that Job)"
-                : unscheduled().or(this::waitingContainer).orElse("");
     }
 
     /** Whether the cluster has no node for its pod. */

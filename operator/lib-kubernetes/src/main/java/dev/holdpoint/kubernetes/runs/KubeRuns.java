@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -183,7 +184,11 @@ public final class KubeRuns implements Runs {
                         .stream()
                         .filter(one -> JobObservation.belongs(one, job))
                         .max(Comparator.comparing(one -> one.getMetadata().getCreationTimestamp())));
-        JobObservation observation = new JobObservation(job, pod, desk);
+        JobObservation observation = new JobObservation(
+                job,
+                pod,
+                desk,
+                pod.isPresent() ? Optional.empty() : new PodDenials(client, InstantSource.system()).of(job));
         if (kind == RunKind.PLAN && ours.contains(name)) {
             pod.ifPresent(
                     one -> disruptions.protectPlan(one, observation.underWay().made(), Instant.now()));

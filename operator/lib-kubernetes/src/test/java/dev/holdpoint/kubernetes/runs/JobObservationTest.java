@@ -210,13 +210,28 @@ class JobObservationTest {
     }
 
     @Test
-    void an_image_that_does_not_come_and_a_pod_that_is_not_made_are_named() {
+    void a_pod_whose_node_is_silent_has_no_place() {
+        Pod pod = new PodBuilder(condition("Ready", "False", "", ""))
+                .editOrNewSpec()
+                .withNodeName("n1")
+                .endSpec()
+                .editStatus()
+                .addNewCondition()
+                .withType("ContainersReady")
+                .withStatus("True")
+                .endCondition()
+                .endStatus()
+                .build();
+
+        assertThat(unplaced(pod)).hasValue(new Runs.Unstarted("the node n1 does not respond"));
+    }
+
+    @Test
+    void an_image_that_does_not_come_is_named() {
         assertThat(unstarted(waiting("ImagePullBackOff")))
                 .hasValueSatisfying(one -> assertThat(one.why())
                         .contains("registry.example/opentofu")
                         .contains("ImagePullBackOff"));
-        assertThat(unstarted(null))
-                .hasValueSatisfying(one -> assertThat(one.why()).contains("no pod"));
     }
 
     @Test

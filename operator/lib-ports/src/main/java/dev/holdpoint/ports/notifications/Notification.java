@@ -41,7 +41,7 @@ public record Notification(Reason reason, List<Item> items) {
      * @param id the same in every attempt to deliver this item
      * @param change as namespace/name; empty for an item about a stack
      * @param url the pull request or the drift issue
-     * @param command with which an approver approves or allows the change
+     * @param command with which a person approves or allows the change, or helps its run
      */
     public record Item(
             String id,

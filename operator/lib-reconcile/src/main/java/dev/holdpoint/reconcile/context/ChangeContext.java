@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
@@ -12,6 +13,7 @@ import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.ports.ChangeOrigin;
@@ -99,6 +101,15 @@ public record ChangeContext(
     /** Whether the ledger records the change's end, in an entry or through a checkpoint. */
     public boolean hasEnded() {
         return history.ended(uid()) || isArchived(history, change);
+    }
+
+    /** The status message of an approved change, if a person has paused its stack's applies. */
+    public Optional<String> pause() {
+        return new Interventions(history)
+                .pause(stack())
+                .map(pause -> "approved, and paused: " + pause.words()
+                        + ". An approver continues with `holdpoint resume"
+                        + (pause.stack().equals(InterventionRequest.ALL_STACKS) ? "" : " " + pause.stack()) + "`");
     }
 
     /** See {@link History#isArchived}. */

@@ -7,6 +7,7 @@ import dev.holdpoint.core.flow.ApplyRun.Gone.Claim;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Runs;
+import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import java.time.Clock;
@@ -32,6 +33,9 @@ public final class ApplyRuns {
     private final Clock clock;
     private final Clock steady;
     private final Map<String, Instant> absentSince = new ConcurrentHashMap<>();
+
+    /** By pod. Once the pod is deleted, its Job no longer says how it ended. */
+    private final BoundedCache<String> endings = new BoundedCache<>();
 
     /**
      * @param clock is compared with what the cluster wrote
@@ -61,7 +65,12 @@ public final class ApplyRuns {
         }
         absentSince.remove(pod.get());
         if (observation.isEmpty() || observation.get().ended().isPresent()) {
+            observation.flatMap(Runs.Observation::ended).ifPresent(how -> endings.put(pod.get(), how));
             return new ApplyRun.Finished(pod.get());
+        }
+        if (lock.isPresent() && observation.get().unplaced().isPresent()) {
+            return new ApplyRun.Unreachable(
+                    pod.get(), observation.get().unplaced().get().why());
         }
         return observation
                 .get()
@@ -128,7 +137,11 @@ public final class ApplyRuns {
                 .computeIfAbsent(pod, p -> steady.instant().truncatedTo(ChronoUnit.SECONDS))
                 .plus(cloud ? times.credential() : TOKEN_LIFE)
                 .plusSeconds(1);
-        return steady.instant().isBefore(until) ? new ApplyRun.Leaving(pod, until) : new ApplyRun.Gone(pod, claim);
+        Optional<String> lost = Optional.of(endings.get(pod).orElse("it was deleted, or its node was removed"))
+                .filter(any -> claim == Claim.HELD);
+        return steady.instant().isBefore(until)
+                ? new ApplyRun.Leaving(pod, until, lost)
+                : new ApplyRun.Gone(pod, claim);
     }
 
     /** The stack's lock, if it is held for this change. */

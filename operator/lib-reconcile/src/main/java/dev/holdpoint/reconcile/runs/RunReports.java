@@ -201,14 +201,13 @@ public final class RunReports {
             // A Job keeps the account and the images that it was made with, and those may be why it has no pod.
             return vanished(run, "it waited for a node under settings that are other ones now", now);
         }
-        return run.unplaced()
-                .map(waiting -> queued(run, waiting.why(), now))
-                .orElseGet(() -> new Run.Running(run.attempt()));
+        return run.unplaced().map(waiting -> queued(run, waiting, now)).orElseGet(() -> new Run.Running(run.attempt()));
     }
 
-    private static Run queued(Runs.Observation run, String why, Instant now) {
-        return now.isBefore(run.made().plus(QUEUE))
-                ? new Run.Queued(run.attempt(), run.made(), why)
+    private static Run queued(Runs.Observation run, Runs.Unstarted waiting, Instant now) {
+        String why = waiting.why();
+        return waiting.denied() || now.isBefore(run.made().plus(QUEUE))
+                ? new Run.Queued(run.attempt(), run.made(), why, waiting.denied())
                 : new Run.Stalled("its pod has found no node for " + QUEUE.toMinutes() + " minutes ("
                         + (why.isEmpty() ? "see the events of the Job " + run.job() : why) + ")");
     }

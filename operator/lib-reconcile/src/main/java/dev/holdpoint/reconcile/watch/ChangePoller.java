@@ -129,6 +129,11 @@ public final class ChangePoller implements Runnable {
         }
     }
 
+    /** The refs that the last poll found; empty before the first. */
+    public Optional<Refs> polled(ChangeRepository repository) {
+        return Optional.ofNullable(refs.get(repository.getMetadata().getUid()));
+    }
+
     /** The poll that is running now. */
     public RunningTasks running() {
         return running;

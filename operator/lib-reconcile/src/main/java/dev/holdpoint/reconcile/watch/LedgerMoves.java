@@ -57,10 +57,10 @@ final class LedgerMoves {
     /** Returns false for an entry that may concern any change. */
     private static boolean note(Entry entry, Set<String> names) {
         return switch (entry.kind()) {
-            case SETTINGS, CHECKPOINT -> false;
+            case SETTINGS, CHECKPOINT, PAUSE, RESUME -> false;
             // It names an order, no change; who waits for it is being applied and looks again every moment.
             case INTENT -> true;
-            case VOTE, REVIEW, REFUSED, APPROVED, APPLIED, FAILED, ENDED -> {
+            case VOTE, REVIEW, REFUSED, APPROVED, APPLIED, FAILED, ENDED, STOP, KILL -> {
                 names.add(entry.field("Change"));
                 yield !entry.field("Change").isEmpty();
             }

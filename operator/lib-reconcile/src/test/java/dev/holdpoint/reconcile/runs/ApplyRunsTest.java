@@ -91,7 +91,7 @@ class ApplyRunsTest {
 
     @Test
     void a_pod_that_is_seen_no_more_is_gone_only_when_its_token_has_lapsed() {
-        assertThat(now()).isEqualTo(new ApplyRun.Leaving(POD, Shop.NOW.plusSeconds(41)));
+        assertThat(now()).isEqualTo(new ApplyRun.Leaving(POD, Shop.NOW.plusSeconds(41), Optional.empty()));
         clock.showSeconds(40);
         assertThat(now()).isInstanceOf(ApplyRun.Leaving.class);
         clock.showSeconds(41);
@@ -113,7 +113,7 @@ class ApplyRunsTest {
         world.runs.pods.add(POD);
         assertThat(now()).isEqualTo(new ApplyRun.Finished(POD));
         world.runs.pods.clear();
-        assertThat(now()).isEqualTo(new ApplyRun.Leaving(POD, Shop.NOW.plusSeconds(81)));
+        assertThat(now()).isEqualTo(new ApplyRun.Leaving(POD, Shop.NOW.plusSeconds(81), Optional.empty()));
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.ObstacleName;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProgressStatus;
@@ -34,12 +35,20 @@ final class ApplyProgressText {
     /** Empty before an apply; otherwise starts with an empty line. */
     static String of(InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
-        String progress = status.progress == null ? "" : progress(status.progress, status.phase);
+        String progress = status.progress == null
+                ? ""
+                : progress(
+                        status.progress,
+                        status.phase,
+                        status.obstacle == ObstacleName.PodLost || status.obstacle == ObstacleName.NodeLost);
+        if (status.phase == Phase.Applying && status.obstacle == null && status.progress != null) {
+            return progress + "\nTo interrupt the apply, an approver comments `/holdpoint stop`.\n";
+        }
         boolean applyFailed = status.phase == Phase.Failed && status.order != null;
         return progress + (applyFailed ? "\n" + nextStep(change) + "\n" : "");
     }
 
-    private static String progress(ProgressStatus progress, Phase phase) {
+    private static String progress(ProgressStatus progress, Phase phase, boolean lost) {
         if (phase == Phase.Applied && !progress.ended) {
             return "";
         }
@@ -50,12 +59,17 @@ final class ApplyProgressText {
         StringBuilder out =
                 new StringBuilder("\n" + progress.done + " of " + total + (total == 1 ? " resource" : " resources")
                         + " applied" + (progress.ended ? "" : asOf(progress)) + ".");
-        if (phase == Phase.Failed && !progress.ended) {
+        boolean outdated = !progress.ended && (phase == Phase.Failed || lost);
+        if (outdated) {
             out.append(" This was the last report; the apply may have gone further.");
         }
         out.append('\n');
         for (ResourceState state : states) {
-            out.append(group(progress, state, MAX_LISTS / states.size()));
+            out.append(group(
+                    progress,
+                    state,
+                    outdated && state == ResourceState.InProgress ? "Started, result unknown" : title(state),
+                    MAX_LISTS / states.size()));
         }
         return out.toString();
     }
@@ -68,7 +82,7 @@ final class ApplyProgressText {
         }
     }
 
-    private static String group(ProgressStatus progress, ResourceState state, int room) {
+    private static String group(ProgressStatus progress, ResourceState state, String heading, int room) {
         StringBuilder list = new StringBuilder();
         int count = count(progress, state);
         int shown = 0;
@@ -82,7 +96,7 @@ final class ApplyProgressText {
         if (count > shown) {
             list.append("- and ").append(count - shown).append(" more\n");
         }
-        String title = title(state) + " (" + count + ")";
+        String title = heading + " (" + count + ")";
         boolean collapsed = count > MAX_OPEN && state.compareTo(ResourceState.Done) >= 0;
         return collapsed
                 ? "\n<details><summary>" + title + "</summary>\n\n" + list + "\n</details>\n"
@@ -140,8 +154,7 @@ final class ApplyProgressText {
         String retry = (byComment ? "Comment `/holdpoint plan` to plan again" : "Open the change again to plan")
                 + " from the state as it is now. The new plan needs its own approval.";
         String tainted = mayHaveTainted(status.progress)
-                ? " A resource that failed while it was being created may be tainted; to declare its replacement, "
-                        + (byComment ? "add `-replace=ADDRESS`." : "list it in `spec.replace`.")
+                ? " It replaces any resource that is tainted because its creation did not finish."
                 : "";
         return repair + retry + tainted;
     }

@@ -14,6 +14,7 @@ public final class PullRequestNotices {
             | `/holdpoint allow COMMIT` | Allows the new capabilities of that commit to run in a plan. |
             | `/holdpoint why` | Says what the change is waiting for. |
             | `/holdpoint withdraw` | Withdraws the change. |
+            | `/holdpoint stop` | Interrupts the apply, as one Ctrl-C does. |
             """;
 
     /** Why a command was not carried out. */
@@ -28,7 +29,11 @@ public final class PullRequestNotices {
                 "This is not the pull request's current commit in full. Copy all 40 digits from Holdpoint's comment."),
         NO_CHANGE("This pull request has no change: Holdpoint has not planned any of its commits."),
         NO_STACK("This pull request edits no stack that plans pull requests, so there is nothing to plan."),
-        TOO_LATE("The change cannot be withdrawn: its apply has started, or it has ended."),
+        TOO_LATE(
+                "The change cannot be withdrawn: its apply has started, or it has ended. An approver can interrupt a running apply with `/holdpoint stop`."),
+        NOTHING_TO_STOP(
+                "No apply was queued or running here. To keep the change from being applied, comment `/holdpoint withdraw`."),
+        MAY_NOT_STOP("Only a person who may approve this stack can stop its apply."),
         AUTOMATIC(
                 "Holdpoint plans this change again by itself when its inputs change. For other edits or options, create a new change."),
         NOTHING_UNAPPLIED("The base branch has no unapplied commits for this stack any more."),
@@ -64,6 +69,14 @@ public final class PullRequestNotices {
     public static String reply(Problem problem, String word) {
         return problem.text + (word.isEmpty() ? "" : " It stopped at " + MarkdownText.code(word) + ".") + "\n"
                 + (problem == Problem.UNKNOWN ? USAGE : "");
+    }
+
+    /** The reply to {@code stop}. */
+    public static String stopping(boolean kill) {
+        return (kill
+                        ? "The engine is killed if it was asked to stop before, and interrupted otherwise."
+                        : "Stopping the apply: the engine starts nothing new, and stores the state. If it does not exit, comment `/holdpoint stop -kill`.")
+                + " " + ObstacleText.KILL_WARNING + "\n\nHoldpoint's comment shows the result.\n";
     }
 
     public static String needsPermission(String stack, String commit, boolean fork) {

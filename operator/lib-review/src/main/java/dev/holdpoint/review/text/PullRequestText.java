@@ -134,7 +134,8 @@ public final class PullRequestText {
      * @param room the characters into which the diff must fit with its request
      */
     String progress(String note, boolean hasReview, String diff, int room) {
-        String rest = StagingText.of(change)
+        String rest = ObstacleText.of(change).map(ObstacleText::markdown).orElse("")
+                + StagingText.of(change)
                 + ApplyProgressText.of(change)
                 + RecoveryPointText.of(status)
                 + (state.hasEnded() ? "" : PreviousRoundText.of(status))

@@ -22,6 +22,8 @@ record StateText(ChangeStatus status) {
     /** How the attestor's messages start. */
     private static final String BRANCH_RULES = "approved, and waiting for the branch rules: ";
 
+    private static final String PAUSED = "approved, and paused";
+
     private static final String STAGING = "approved, and waiting for staging";
 
     /** Ends the attestor's messages under that profile, and is no cause. The review's closing line says the same. */
@@ -44,6 +46,24 @@ record StateText(ChangeStatus status) {
 
     /** A few words of our own. */
     String summary() {
+        String phase = phase();
+        return switch (status.obstacle) {
+            case null -> phase;
+            case Stopping -> "Stopping";
+            case PodLost -> "Apply pod lost, stack locked";
+            case PodDenied -> only(phase) + ", pod denied";
+            case PodPending -> only(phase) + ", waiting for a pod";
+            case NodeLost -> only(phase) + ", node not responding";
+            case Overdue -> only(phase) + ", overdue";
+            case LockHeld -> only(phase) + ", waiting for the state lock";
+        };
+    }
+
+    private static String only(String phase) {
+        return phase.replaceFirst(", .*", "");
+    }
+
+    private String phase() {
         return switch (status.phase) {
             case Pending, Open, Planning ->
                 PermissionText.awaited(status).isPresent() ? WAITS_FOR_PERMISSION : "Planning";
@@ -52,7 +72,7 @@ record StateText(ChangeStatus status) {
             case Rejected -> "Rejected";
             case Applying -> "Applying";
             case Applied -> needsPerson() ? NOT_MERGED : "Applied";
-            case Failed -> "Failed";
+            case Failed -> status.stop != null && status.stop.round.equals(status.round) ? "Stopped" : "Failed";
             case Withdrawn -> "Withdrawn";
             case Superseded -> "Superseded";
             case Expired -> "Expired";
@@ -67,6 +87,9 @@ record StateText(ChangeStatus status) {
     private String approved() {
         if (message().startsWith(BRANCH_RULES)) {
             return WAITS_FOR_RULES;
+        }
+        if (message().startsWith(PAUSED)) {
+            return "Approved, applies are paused";
         }
         return message().startsWith(STAGING) ? "Approved, waiting for staging" : "Approved, waiting for the apply";
     }
@@ -83,6 +106,9 @@ record StateText(ChangeStatus status) {
 
     /** The paragraphs below the first line, except for the {@link #branchRules}; empty or starting with an empty line. */
     String details() {
+        if (status.obstacle != null) {
+            return quotedMessage();
+        }
         return switch (status.phase) {
             case Pending, Open, Planning -> queued() + blocked();
             case Applying -> blocked();

@@ -92,7 +92,7 @@ class ApplyProgressTextTest {
                 - `aws_eip.web`: update
 
                 Comment `/holdpoint plan` to plan again from the state as it is now. The new plan needs its own approval. \
-                A resource that failed while it was being created may be tainted; to declare its replacement, add `-replace=ADDRESS`.
+                It replaces any resource that is tainted because its creation did not finish.
                 """);
     }
 

@@ -19,6 +19,7 @@ import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.KeptRound;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
@@ -107,6 +108,8 @@ public final class DecisionAudit {
                         ? Optional.of("no roster was in force")
                         : approval(approved, roster.get(), time)
                                 .or(() -> RecoveryAudit.problem(before, approved, time));
+            case Intervention it ->
+                roster.isEmpty() ? Optional.of("no roster was in force") : it.problem(roster.get(), time);
             case SettingsRecorded it -> Optional.empty();
             case PodIntended it -> Optional.empty();
             case ChangeRefused it -> Optional.empty();

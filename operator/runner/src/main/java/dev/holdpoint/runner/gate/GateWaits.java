@@ -3,6 +3,7 @@ package dev.holdpoint.runner.gate;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.StopStatus;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.digest.Sha256;
@@ -147,7 +148,10 @@ final class GateWaits {
 
     /** The attestor names no pod once the pull request is closed, or the order has given way to another. */
     private static boolean hasEnded(InfrastructureChange change) {
-        return Withdrawals.reason(change).isPresent() || change.getStatus().phase != Phase.Approved;
+        StopStatus stop = change.getStatus().stop;
+        return Withdrawals.reason(change).isPresent()
+                || (stop != null && stop.round.equals(change.getStatus().round))
+                || change.getStatus().phase != Phase.Approved;
     }
 
     /** What the ledger says of this approval: the number of its order, and the pod that may claim it. */

@@ -8,6 +8,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.api.StopStatus;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.apply.ApplyProgress;
@@ -222,6 +223,17 @@ final class OrderGate implements ApplyGate {
     }
 
     @Override
+    public StopRequest stopRequest() {
+        return stopStatus()
+                .map(stop -> Boolean.TRUE.equals(stop.kill) ? StopRequest.KILL : StopRequest.INTERRUPT)
+                .orElse(StopRequest.NONE);
+    }
+
+    private Optional<StopStatus> stopStatus() {
+        return Optional.ofNullable(observation.change().getStatus().stop).filter(stop -> stop.round == subject.round());
+    }
+
+    @Override
     public void report(ApplyProgress running) {
         parts.outcomes()
                 .progress(subject, progress.running(running, ports.clock().instant()));
@@ -243,7 +255,7 @@ final class OrderGate implements ApplyGate {
             parts.outcomes()
                     .ended(
                             subject,
-                            Scrubbed.of(outcome, scrub, resumed ? UnaryOperator.identity() : scrub),
+                            afterStop(Scrubbed.of(outcome, scrub, resumed ? UnaryOperator.identity() : scrub)),
                             last.flatMap(it ->
                                     progress.ended(it, scrub, ports.clock().instant())),
                             serialBefore,
@@ -253,6 +265,29 @@ final class OrderGate implements ApplyGate {
         ports.stateStore().release(held, subject.podUid(), observation.change().getStatus().phase == Phase.Applied);
         held = null;
         return true;
+    }
+
+    /** The outcome of an apply that was stopped names the person first. */
+    private ApplyOutcome afterStop(ApplyOutcome outcome) {
+        return switch (outcome) {
+            case ApplyOutcome.Applied applied -> applied;
+            case ApplyOutcome.NothingDone nothing ->
+                stopStatus()
+                        .map(stop -> new ApplyOutcome.NothingDone(stop.message))
+                        .orElse(nothing);
+            case ApplyOutcome.PartlyDone partly ->
+                stopStatus()
+                        .map(stop -> new ApplyOutcome.PartlyDone(
+                                stop.message + "; " + partly.why(),
+                                partly.serialBefore(),
+                                partly.serialAfter(),
+                                partly.orphans()))
+                        .orElse(partly);
+            case ApplyOutcome.Unknown unknown ->
+                stopStatus()
+                        .map(stop -> new ApplyOutcome.Unknown(stop.message + "; " + unknown.why()))
+                        .orElse(unknown);
+        };
     }
 
     private Optional<OutcomeStatus> storedByOrder() {

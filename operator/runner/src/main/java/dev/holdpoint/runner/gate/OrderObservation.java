@@ -7,6 +7,8 @@ import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.ledger.Intervention;
+import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.RunApi;
@@ -102,6 +104,16 @@ final class OrderObservation {
         // The status may be that of a restored etcd; the ledger is not restored with it.
         if (context.hasEnded()) {
             return Look.stops("the ledger says that this change has ended; its status is an older one");
+        }
+        Interventions interventions = new Interventions(context.history());
+        Optional<Intervention> stop = interventions.stops(subject.uid(), subject.round()).stream()
+                .findFirst()
+                // Before the lock, a pause only keeps the attestor from naming this pod, which then waits.
+                .or(() -> interventions
+                        .pause(subject.stack())
+                        .filter(any -> context.change().getStatus().phase == Phase.Applying));
+        if (stop.isPresent()) {
+            return Look.stops(stop.get().words());
         }
         Optional<InfrastructurePlan> plan = ports.plans().find(subject.uid(), subject.round());
         Optional<ChangeBranch.Standing> standing = parts.branches().of(context).standing();

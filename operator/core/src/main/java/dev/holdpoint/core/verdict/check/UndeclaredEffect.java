@@ -88,6 +88,10 @@ final class UndeclaredEffect implements Check {
         if (intent.requests(one.action()) && (kind == Intent.Kind.REPLACE || kind == Intent.Kind.UPDATE)) {
             return true;
         }
+        // An apply that failed or was stopped left it half created, whatever this change edits.
+        if (one.action().isTainted() && (kind == Intent.Kind.REPLACE || kind == Intent.Kind.UPDATE)) {
+            return true;
+        }
         if (intent.allowances().isEmpty()) {
             return switch (kind) {
                 case CREATE, UPDATE, IMPORT, MOVE -> true;

@@ -3,6 +3,8 @@ package dev.holdpoint.core.verdict.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Intent;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
@@ -50,6 +52,29 @@ class ReplaceRequestedTest {
 
         assertThat(rules(Checks.judge(plan.seen().declaring(Optional.of(intent)))))
                 .doesNotContain("refuse undeclared-effect");
+    }
+
+    @Test
+    void a_tainted_resource_needs_no_declaration_and_stored_data_still_refuses_it() {
+        assertThat(rules(judgeTainted("server"))).containsExactly("ask destroy");
+        assertThat(rules(judgeTainted("db"))).contains("refuse stateful-destroy");
+    }
+
+    private static Verdict judgeTainted(String type) {
+        Cases plan = new Cases()
+                .with(new PlannedAction(
+                        type + ".a",
+                        Optional.empty(),
+                        PlannedAction.Mode.MANAGED,
+                        type,
+                        "p",
+                        REPLACE,
+                        false,
+                        "replace_because_tainted",
+                        Value.nothing(),
+                        Value.nothing(),
+                        List.of()));
+        return Checks.judge(plan.seen().declaring(Optional.of(Intent.nothing())));
     }
 
     @Test

@@ -1,9 +1,13 @@
-package dev.holdpoint.controller.pullrequest;
+package dev.holdpoint.reconcile.pullrequest;
 
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.EffectName;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -16,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A command in a comment on a pull request. No command approves or applies. */
-record CommentCommand(long id, long author, Request request) {
+public record CommentCommand(long id, long author, Request request) {
     private static final String WORD = "/" + Forge.STATUS_NAME;
     private static final int MAX_LINE = 40_000;
     private static final int MAX_ADDRESSES = 64;
@@ -28,27 +32,39 @@ record CommentCommand(long id, long author, Request request) {
     private static final Pattern ARGUMENT = Pattern.compile("(?:[^\\s\\h\"]|\"(?:[^\"\\\\]|\\\\.)*+\"|\")++");
 
     /** What the comment asks for. */
-    sealed interface Request {}
+    public sealed interface Request {}
 
     /**
      * @param commit the commit that the commenter allows to be planned
      * @param expected the most resources that may be destroyed, replaced or forgotten
      */
-    record Plan(Optional<String> commit, List<String> replace, Map<EffectName, Integer> expected, boolean decommission)
+    public record Plan(
+            Optional<String> commit, List<String> replace, Map<EffectName, Integer> expected, boolean decommission)
             implements Request {}
 
     /** @param commit a change commit whose capabilities may run in a plan; empty if none was named in full */
-    record Allow(Optional<String> commit) implements Request {}
+    public record Allow(Optional<String> commit) implements Request {}
 
-    record Why() implements Request {}
+    public record Why() implements Request {}
 
-    record Withdraw() implements Request {}
+    public record Withdraw() implements Request {}
+
+    /** @param written when the comment was, by the forge's clock */
+    public record Stop(boolean kill, Instant written) implements Request {
+        /** Whether the change's apply is queued or running, and was ordered before this comment. */
+        public boolean isFor(InfrastructureChange change) {
+            ChangeStatus status = change.getStatus();
+            return status != null
+                    && (status.phase == Phase.Approved || status.phase == Phase.Applying)
+                    && !written.isBefore(Instant.parse(status.approval.grantedAt));
+        }
+    }
 
     /** @param word the text that was not understood; may be empty */
-    record Invalid(Problem problem, String word) implements Request {}
+    public record Invalid(Problem problem, String word) implements Request {}
 
     /** Only the first line counts, so a quoted or documented command does nothing. */
-    static Optional<CommentCommand> of(Forge.UserComment comment) {
+    public static Optional<CommentCommand> of(Forge.UserComment comment) {
         String line =
                 comment.text().replace("\uFEFF", "").strip().lines().findFirst().orElse("");
         if (!line.regionMatches(true, 0, WORD, 0, WORD.length())) {
@@ -62,15 +78,19 @@ record CommentCommand(long id, long author, Request request) {
             return Optional.empty();
         }
         // Anyone who can write to the repository can edit a comment, and it keeps its author.
-        Request request = comment.edited() ? new Invalid(Problem.EDITED, "") : request(words.subList(1, words.size()));
+        Request request = comment.edited()
+                ? new Invalid(Problem.EDITED, "")
+                : request(words.subList(1, words.size()), comment.created());
         return Optional.of(new CommentCommand(comment.id(), comment.author(), request));
     }
 
-    private static Request request(List<String> words) {
+    private static Request request(List<String> words, Instant written) {
         String verb = words.isEmpty() ? "" : words.getFirst();
         return switch (verb.toLowerCase(Locale.ROOT)) {
             case "plan" -> plan(words.subList(1, words.size()));
             case "allow" -> new Allow(words.stream().skip(1).findFirst().filter(word -> word.matches("[0-9a-f]{40}")));
+            // Any further words are the person's reason, and must not delay a stop.
+            case "stop" -> new Stop(words.size() > 1 && words.get(1).matches("--?kill"), written);
             case "why" -> new Why();
             case "withdraw" -> new Withdraw();
             case "apply", "approve" -> new Invalid(Problem.NO_APPROVAL, "");

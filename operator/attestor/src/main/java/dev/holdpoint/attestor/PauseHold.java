@@ -1,0 +1,24 @@
+package dev.holdpoint.attestor;
+
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.RequeueIntervals;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import java.time.Clock;
+import java.util.Optional;
+
+/** Holds approved plans while a person has paused their stack's applies. The ledger entry that resumes them wakes the changes. */
+record PauseHold(Clock clock) implements ApplyHold {
+    @Override
+    public Optional<Outcome> check(AttestorObservation seen) {
+        return seen.context()
+                .flatMap(ChangeContext::pause)
+                .map(why -> Outcome.awaits(Actor.PLATFORM, why, clock.instant().plus(RequeueIntervals.IDLE)));
+    }
+
+    @Override
+    public Optional<Outcome> beforeRelease(AttestorObservation seen) {
+        return check(seen)
+                .map(held -> Outcome.awaits(Actor.PLATFORM, held.trouble().orElseThrow(), clock.instant()));
+    }
+}

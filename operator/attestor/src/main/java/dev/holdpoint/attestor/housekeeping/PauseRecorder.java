@@ -1,0 +1,138 @@
+package dev.holdpoint.attestor.housekeeping;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.approval.InterventionRequest;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.Intervention;
+import dev.holdpoint.core.ledger.Interventions;
+import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.Refs;
+import dev.holdpoint.reconcile.Lister;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RepositoryTasks;
+import dev.holdpoint.reconcile.context.LedgerHeads;
+import dev.holdpoint.settings.RosterHistory;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Appends the signed requests to pause and resume applies to each repository's ledger, which alone says what is paused. */
+public final class PauseRecorder implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(PauseRecorder.class);
+
+    private final Lister lister;
+    private final Ports ports;
+    private final Function<ChangeRepository, Ledger> ledgers;
+    private final Function<ChangeRepository, Optional<Refs>> polled;
+    private final RepositoryTasks<ChangeRepository> tasks;
+
+    /** By the repository's UID, the ids of the tags that were judged last. */
+    private final Map<String, List<String>> judged = new ConcurrentHashMap<>();
+
+    /** @param polled the refs of a repository's last poll */
+    public PauseRecorder(
+            Lister lister,
+            Ports ports,
+            Function<ChangeRepository, Ledger> ledgers,
+            Function<ChangeRepository, Optional<Refs>> polled) {
+        this.lister = lister;
+        this.ports = ports;
+        this.ledgers = ledgers;
+        this.polled = polled;
+        this.tasks = new RepositoryTasks<>("pauses", it -> it.getMetadata().getUid(), ports.steady());
+    }
+
+    @Override
+    public void run() {
+        tasks.run(
+                lister.list(ChangeRepository.class),
+                repository -> polled.apply(repository).ifPresent(refs -> {
+                    List<String> ids = refs.below(InterventionRequest.PAUSE_TAGS).stream()
+                            .map(refs.byName()::get)
+                            .toList();
+                    String uid = repository.getMetadata().getUid();
+                    if (!ids.isEmpty() && !ids.equals(judged.get(uid)) && record(repository, refs)) {
+                        judged.put(uid, ids);
+                    }
+                }));
+    }
+
+    /** Returns false if it must be repeated, because another entry was appended first. */
+    private boolean record(ChangeRepository repository, Refs refs) {
+        Map<String, StackState> states = new TreeMap<>();
+        Map<String, Sha256> seen = new TreeMap<>();
+        for (InfrastructureStack stack : lister.list(InfrastructureStack.class)) {
+            if (stack.getSpec().repository.equals(repository.getMetadata().getName())) {
+                lister.find(StackState.class, stack.getMetadata().getName()).ifPresent(state -> {
+                    states.put(state.getSpec().stack, state);
+                    LedgerHeads.of(state).ifPresent(head -> seen.put(state.getSpec().stack, head));
+                });
+            }
+        }
+        Ledger ledger = ledgers.apply(repository);
+        History history = LedgerHeads.read(ledger, seen);
+        for (SignedTag tag : ports.repositories().apply(repository).tags(refs, InterventionRequest.PAUSE_TAGS)) {
+            Instant now = ports.clock().instant().truncatedTo(ChronoUnit.SECONDS);
+            Optional<Intervention> entry = entry(tag, history, now);
+            if (entry.isPresent()) {
+                Optional<History> next = ledger.append(history, Ledger.Draft.of(now, entry.get()));
+                if (next.isEmpty()) {
+                    return false;
+                }
+                history = next.get();
+                LOG.info(
+                        "ledger={} {}",
+                        repository.getMetadata().getName(),
+                        entry.get().words());
+                remember(states, entry.get().stack(), history);
+            }
+        }
+        return true;
+    }
+
+    /** One stack that remembers the head is enough: nothing is appended to a ledger that lacks it. */
+    private void remember(Map<String, StackState> states, String stack, History history) {
+        Optional.ofNullable(states.get(stack))
+                .or(() -> states.values().stream().findFirst())
+                .flatMap(state -> ports.stateStore().find(state.getSpec().stack))
+                .ifPresent(state -> ports.stateStore().noteLedger(state, history.number(), history.head()));
+    }
+
+    private static Optional<Intervention> entry(SignedTag tag, History history, Instant now) {
+        Optional<InterventionRequest> request = InterventionRequest.of(tag)
+                .ok()
+                .filter(it -> !it.action().endsApply() && new Interventions(history).isCurrent(it));
+        Optional<Roster> roster =
+                request.flatMap(any -> RosterHistory.at(history, history.head().hex()));
+        if (roster.isEmpty()) {
+            return Optional.empty();
+        }
+        return switch (InterventionRequest.signer(
+                tag, roster.get(), request.get().target(), now)) {
+            case Parsed.Ok<String>(var person) ->
+                Optional.of(new Intervention(
+                        request.get().action(),
+                        person,
+                        request.get().target(),
+                        Optional.empty(),
+                        new Intervention.Evidence.Tag(tag)));
+            case Parsed.Bad<String>(var why) -> {
+                LOG.warn("tag={} ignored: {}", tag.ref(), why);
+                yield Optional.empty();
+            }
+        };
+    }
+}

@@ -1,0 +1,92 @@
+package dev.holdpoint.cli.approval;
+
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.clone.ChangeRemote;
+import dev.holdpoint.core.approval.InterventionRequest;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.settings.RosterHistory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** What {@code stop}, {@code pause} and {@code resume} share: each signs a request, and waits until the ledger has it. */
+final class InterventionOptions {
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    @Mixin
+    SignerOptions signing = new SignerOptions();
+
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "why, for the ledger and the pull requests: at most 200 ASCII characters")
+    private String reason = "";
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "how long to wait for the result (default: ${DEFAULT-VALUE})")
+    private int timeout = 120;
+
+    String reason() {
+        if (!InterventionRequest.REASON.matcher(reason.strip()).matches() || reason.contains("-----BEGIN ")) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "--reason must be one line of at most 200 ASCII characters, because a signed tag allows no others");
+        }
+        return reason.strip();
+    }
+
+    /**
+     * Signs and pushes the request, unless its tag is there already.
+     *
+     * @throws UserError if the ledger's roster does not let the user ask for this
+     */
+    static void publish(TagSigner signer, History ledger, InterventionRequest request, String stack, String commit) {
+        Roster roster = RosterHistory.at(ledger, ledger.head().hex()).orElseThrow();
+        String ref = request.ref(signer.person());
+        if (!signer.remote().has(ref)) {
+            signer.publish(
+                    List.of(ref),
+                    commit,
+                    request.message(),
+                    tag -> InterventionRequest.signer(tag, roster, stack, Instant.now())
+                                    instanceof Parsed.Bad<String>(var why)
+                            ? Optional.of(why)
+                            : Optional.empty());
+        }
+    }
+
+    /** Polls the ledger until it has the result; empty at the time limit. */
+    <T> Optional<T> await(ChangeRemote remote, Function<History, Optional<T>> result) {
+        long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
+        Optional<T> found = result.apply(remote.ledger());
+        while (found.isEmpty() && System.nanoTime() < end) {
+            Pause.of(POLL);
+            found = result.apply(remote.ledger());
+        }
+        return found;
+    }
+
+    UserError unconfirmed(String what) {
+        return new UserError(
+                Exit.UNAVAILABLE,
+                "your request is pushed, but the attestor has not recorded it within " + timeout + " s, so " + what
+                        + ". It takes effect once the attestor reads it; check the attestor with `holdpoint doctor`");
+    }
+
+    static void say(CommandSpec spec, String line) {
+        spec.commandLine().getOut().println(Sentences.visible(line));
+        spec.commandLine().getOut().flush();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.holdpoint.cli.approval;
+
+import static dev.holdpoint.cli.approval.InterventionOptions.say;
+
+import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.clone.ChangeRemote;
+import dev.holdpoint.cli.clone.ChangeResolver;
+import dev.holdpoint.core.approval.InterventionRequest;
+import dev.holdpoint.core.approval.InterventionRequest.Action;
+import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.Intervention;
+import dev.holdpoint.core.ledger.Interventions;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.review.text.ObstacleText;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code stop}: signs the request to interrupt an apply, or to kill its engine, and waits for the apply's end. */
+@Command(
+        mixinStandardHelpOptions = true,
+        description = {
+            "Interrupts a change's apply, as one Ctrl-C does: the engine starts nothing new and stores the state, and the lock is freed."
+                    + " Anyone who may approve the stack can sign this, also the change's author. Needs a clone, but no cluster.",
+            "Exit 0 when the apply has ended; 2 for bad input; 4 when you may not stop it, or nothing is being applied; 5 when it has not"
+                    + " ended yet; 6 when the remote does not let you push."
+        })
+public final class StopCommand implements Callable<Integer> {
+    private final UserSession user;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "CHANGE", description = ChangeResolver.CHANGE)
+    private String change;
+
+    @Option(
+            names = "--kill",
+            description =
+                    "kill an engine that was interrupted and does not exit; this can leave resources outside the state")
+    private boolean kill;
+
+    @Option(names = "--yes", description = "with --kill: do not ask")
+    private boolean yes;
+
+    @Mixin
+    private InterventionOptions options = new InterventionOptions();
+
+    public StopCommand(UserSession user) {
+        this.user = user;
+    }
+
+    private record Apply(ChangeName name, PlanApproved order) {
+        String uid() {
+            return order.template().subject().uid();
+        }
+
+        List<Intervention> stops(History ledger) {
+            return new Interventions(ledger).stops(uid(), order.template().round());
+        }
+
+        Optional<ChangeEnded> end(History ledger) {
+            return ledger.proven().stream()
+                    .map(Proven::fact)
+                    .filter(ChangeEnded.class::isInstance)
+                    .map(ChangeEnded.class::cast)
+                    .filter(end -> end.subject().uid().equals(uid()))
+                    .findFirst();
+        }
+    }
+
+    @Override
+    public Integer call() {
+        return UserError.reported(spec, this::stop);
+    }
+
+    private int stop() {
+        String reason = options.reason();
+        TagSigner signer = options.signing.signer(user);
+        List<ChangeName> names = ChangeResolver.of(signer.remote(), spec).all(change);
+        History ledger = signer.remote().ledger();
+        List<Apply> applies =
+                names.stream().flatMap(name -> apply(name, ledger).stream()).toList();
+        if (applies.isEmpty()) {
+            throw new UserError(
+                    Exit.REFUSED,
+                    change + " has no apply that is queued or running; see `holdpoint why " + ShellWord.of(change)
+                            + "`. To keep a plan from being applied, use `holdpoint reject`");
+        }
+        if (kill) {
+            confirmKill(applies, ledger);
+        }
+        for (Apply apply : applies) {
+            if (apply.stops(ledger).size() < (kill ? 2 : 1)) {
+                InterventionOptions.publish(
+                        signer,
+                        ledger,
+                        InterventionRequest.toStop(apply.order().template(), kill, reason),
+                        apply.order().place().stack(),
+                        signer.remote().fetch(apply.name()));
+            }
+        }
+        return applies.stream()
+                .mapToInt(apply -> follow(signer.remote(), apply))
+                .max()
+                .orElseThrow();
+    }
+
+    /** The newest order of the change with this name, unless that change has ended. */
+    private static Optional<Apply> apply(ChangeName name, History ledger) {
+        return ledger.proven().reversed().stream()
+                .map(Proven::fact)
+                .filter(PlanApproved.class::isInstance)
+                .map(PlanApproved.class::cast)
+                .filter(order -> name.equals(new ChangeName(
+                        order.template().subject().namespace(),
+                        order.template().subject().name())))
+                .findFirst()
+                .map(order -> new Apply(name, order))
+                .filter(apply -> !ledger.ended(apply.uid()));
+    }
+
+    private void confirmKill(List<Apply> applies, History ledger) {
+        if (applies.stream().anyMatch(apply -> apply.stops(ledger).isEmpty())) {
+            throw new UserError(
+                    Exit.REFUSED,
+                    "the engine was not interrupted yet. First run: holdpoint stop " + ShellWord.of(change)
+                            + options.signing.flags());
+        }
+        say(spec, ObstacleText.KILL_WARNING);
+        if (!yes && !user.ask(spec, "Kill the engine? [y/N] ").matches("(?i)y|yes")) {
+            throw new UserError(
+                    Exit.REFUSED, "nothing was pushed. To kill the engine without this question, add --yes");
+        }
+    }
+
+    private int follow(ChangeRemote remote, Apply apply) {
+        Action wanted = kill ? Action.KILL : Action.STOP;
+        History recorded = options.await(
+                        remote,
+                        ledger -> Optional.of(ledger)
+                                .filter(it -> it.ended(apply.uid())
+                                        || apply.stops(it).stream().anyMatch(stop -> stop.action() == wanted)))
+                .orElseThrow(() -> options.unconfirmed("the apply of " + apply.name() + " may still be running"));
+        if (!recorded.ended(apply.uid())) {
+            say(spec, apply.name() + ": " + apply.stops(recorded).getLast().words() + ". Waiting for its end.");
+        }
+        Optional<ChangeEnded> end = options.await(remote, apply::end);
+        end.ifPresentOrElse(
+                it -> say(spec, apply.name() + " ended as " + it.end().phase() + ": " + it.message()), () -> {
+                    say(
+                            spec,
+                            "The apply has not ended yet. `holdpoint logs " + apply.name()
+                                    + " -f` shows what it is doing.");
+                    if (!kill) {
+                        say(
+                                spec,
+                                "To kill the engine, run: holdpoint stop " + apply.name() + " --kill"
+                                        + options.signing.flags());
+                    }
+                });
+        return end.isPresent() ? Exit.DONE : Exit.UNAVAILABLE;
+    }
+}
