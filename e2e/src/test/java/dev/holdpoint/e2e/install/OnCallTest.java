@@ -85,7 +85,7 @@ class OnCallTest extends OnEmptyCluster {
         awaitComment(pull, "**Applying**", "In progress", "time_sleep.second", "/holdpoint stop");
         assertThat(admin.attempt("delete", "pod", "--all", "-n", "holdpoint-runs-apply", "--wait=false")
                         .output())
-                .contains("holdpoint stop CHANGE");
+                .contains("/holdpoint stop");
         comment("reader", pull, "/holdpoint stop");
         ada.type("ssh-keygen -q -t ed25519 -N '' -f ~/agent-key");
         assertThat(ada.attempt("holdpoint pause --as ada --key ~/agent-key").output())

@@ -24,6 +24,7 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.review.text.PullRequestText;
@@ -44,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,6 +124,11 @@ class StopAndPauseTest {
 
         assertThat(history().head()).isEqualTo(before.head());
         assertThat(gate.stopRequest()).isEqualTo(StopRequest.NONE);
+
+        // The forged tag has taken the name of Ada's.
+        stop("ada");
+        shop.attest();
+        assertThat(gate.stopRequest()).isEqualTo(StopRequest.INTERRUPT);
     }
 
     @Test
@@ -169,6 +176,37 @@ class StopAndPauseTest {
 
         shop.name(ShopAtWork.POD);
         assertThat(history().intent(Shop.STACK, 1)).isEmpty();
+    }
+
+    @Test
+    void a_pod_that_was_named_before_the_pause_waits_for_its_end() {
+        shop.approve();
+        shop.name(ShopAtWork.POD);
+        RunApi.Assignment assignment = shop.assignment();
+        pause(true, "ben");
+        run(new PauseCommand(nobody(), false), "ada");
+        AtomicInteger polls = new AtomicInteger();
+        StateStore states = ShopAtWork.then(StateStore.class, world.ports().stateStore(), "find", () -> {
+            if (polls.incrementAndGet() == 100) {
+                assertThat(shop.state().lock()).isEmpty();
+                shop.recordPauses();
+            }
+        });
+
+        assertThat(shop.open(shop.with(world.ports().plans(), states), assignment, () -> {}))
+                .isInstanceOf(Opening.Go.class);
+        assertThat(polls).hasValueGreaterThanOrEqualTo(100);
+    }
+
+    @Test
+    void of_requests_that_wait_together_no_pause_is_lost() {
+        pause(true, "ben", Shop.STACK);
+        run(new PauseCommand(nobody(), false), "ada", Shop.STACK);
+        run(new PauseCommand(nobody(), true), "ben", Shop.STACK);
+        pause(true, "ben");
+
+        assertThat(new Interventions(history()).pause(Shop.STACK)).isPresent();
+        assertThat(new Interventions(history()).pause("another")).isPresent();
     }
 
     @Test

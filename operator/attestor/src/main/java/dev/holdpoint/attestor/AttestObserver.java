@@ -151,6 +151,7 @@ final class AttestObserver {
             facts.apply = facts.order.isPresent() ? applies.of(context, stage, round) : new ApplyRun.NotStarted();
         }
         facts.stop = parts.stops().view(context, round);
+        facts.heldBack = context.pause();
         facts.endRecorded = context.hasEnded();
         // It was recorded because the merge was seen; the base may have moved on since.
         facts.mergedSeen = context.hasEnded() || merged(context, round);

@@ -79,7 +79,7 @@ public final class AttestorWiring {
                 this::wake,
                 ports.steady(),
                 new ForgeCheckpoints(parts.client(), "attestor", ports.clock()));
-        StopRequests stops = new StopRequests(parts.forges(), ports.clock());
+        StopRequests stops = new StopRequests(parts.forges(), changes, ports.clock());
         AttestObserver observer = new AttestObserver(
                 ports,
                 new AttestorDependencies(branches, rounds, reports, new RoundJudge(parts.signatures()), stops),

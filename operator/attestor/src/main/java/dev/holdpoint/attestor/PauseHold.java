@@ -15,10 +15,4 @@ record PauseHold(Clock clock) implements ApplyHold {
                 .flatMap(ChangeContext::pause)
                 .map(why -> Outcome.awaits(Actor.PLATFORM, why, clock.instant().plus(RequeueIntervals.IDLE)));
     }
-
-    @Override
-    public Optional<Outcome> beforeRelease(AttestorObservation seen) {
-        return check(seen)
-                .map(held -> Outcome.awaits(Actor.PLATFORM, held.trouble().orElseThrow(), clock.instant()));
-    }
 }

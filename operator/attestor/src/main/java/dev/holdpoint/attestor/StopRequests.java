@@ -1,5 +1,6 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.api.StopStatus;
 import dev.holdpoint.core.approval.ApprovalStatement;
@@ -19,8 +20,10 @@ import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.pullrequest.CommentCommand;
+import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.settings.RosterHistory;
 import java.time.Clock;
 import java.time.Duration;
@@ -41,6 +44,7 @@ final class StopRequests {
     private static final Duration READ_EVERY = Duration.ofSeconds(4);
 
     private final Forges forges;
+    private final Changes changes;
     private final Clock clock;
     private final BoundedCache<Comments> read = new BoundedCache<>();
 
@@ -48,7 +52,8 @@ final class StopRequests {
 
     private record Request(Evidence evidence, boolean kill) {}
 
-    StopRequests(Forges forges, Clock clock) {
+    StopRequests(Forges forges, Changes changes, Clock clock) {
+        this.changes = changes;
         this.forges = forges;
         this.clock = clock;
     }
@@ -137,11 +142,21 @@ final class StopRequests {
         return last.requests();
     }
 
+    /** The number in the status is the operator's word, and a comment on another pull request must stop nothing here. */
+    private boolean showsChange(ChangeContext context, Forge forge, long number) {
+        PullRequestSource source = context.change().getSpec().source.pullRequest;
+        return (source != null && source.number == number)
+                || forge.get(number)
+                        .filter(pull -> pull.head().startsWith("holdpoint/")
+                                && new PlanHeads(context, changes).hasEdits(pull.headCommit()))
+                        .isPresent();
+    }
+
     /** Empty if the forge does not answer. The apply's other steps must go on, and a signed tag still works. */
     private Optional<List<Request>> fromForge(ChangeContext context, long pull) {
         try {
             Forge forge = forges.of(context.settings().repository());
-            return Optional.of(forge.comments(pull).stream()
+            List<Request> requests = forge.comments(pull).stream()
                     .flatMap(comment -> CommentCommand.of(comment).stream())
                     .flatMap(command ->
                             command.request() instanceof CommentCommand.Stop stop && stop.isFor(context.change())
@@ -150,7 +165,8 @@ final class StopRequests {
                                                     new ForgeAccount(forge.address(), command.author()), command.id()),
                                             stop.kill()))
                                     : Stream.empty())
-                    .toList());
+                    .toList();
+            return Optional.of(requests.isEmpty() || showsChange(context, forge, pull) ? requests : List.of());
         } catch (Unavailable | Stalled e) {
             LOG.warn(
                     "change={} comments not read, so only `holdpoint stop` can stop it: {}",

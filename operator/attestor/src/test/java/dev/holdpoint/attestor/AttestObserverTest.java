@@ -48,7 +48,7 @@ class AttestObserverTest {
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
                 new RoundJudge(OperatorSignatures::good),
-                new StopRequests(Forges.NONE, ShopWorld.CLOCK));
+                new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK));
         return Observers.withoutForge(world, parts).observe(change).snapshot().basis();
     }
 

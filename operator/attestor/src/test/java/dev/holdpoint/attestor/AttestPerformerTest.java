@@ -351,7 +351,7 @@ class AttestPerformerTest {
                                 new RoundReader(world.ports(), new RenderCache()),
                                 new RunReports(),
                                 new RoundJudge(OperatorSignatures::good),
-                                new StopRequests(Forges.NONE, ShopWorld.CLOCK)))
+                                new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK)))
                 .observe(change);
         AttestStep step = AttestFlow.decide(seen.snapshot()).step();
         assertThat(step).isEqualTo(new AttestStep.DropGrant());

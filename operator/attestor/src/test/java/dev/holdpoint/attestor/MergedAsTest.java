@@ -83,7 +83,7 @@ class MergedAsTest {
                         new RoundReader(world.ports(), new RenderCache()),
                         new RunReports(),
                         new RoundJudge(OperatorSignatures::good),
-                        new StopRequests(Forges.NONE, ShopWorld.CLOCK)));
+                        new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK)));
         return EndEntries.fact(world.context(change), observer.observe(change).snapshot());
     }
 

@@ -24,7 +24,7 @@ final class Observers {
                 context -> {
                     throw new UnsupportedOperationException("this test observes the change itself");
                 },
-                new StopRequests(Forges.NONE, ShopWorld.CLOCK));
+                new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK));
     }
 
     static AttestObserver withoutForge(ShopWorld world, AttestorDependencies parts) {

@@ -143,7 +143,7 @@ final class RunRules {
                                         "request.operation == 'UPDATE' || !variables.hurries || variables.ended"
                                                 + " || variables.attestor || variables.kubernetes",
                                         "holdpoint/R2B: an apply is running in this pod, and deleting it could leave resources that are in no state."
-                                                + " To end the apply, run `holdpoint stop CHANGE`, or comment `/holdpoint stop` on its pull request"),
+                                                + " To end the apply, comment `/holdpoint stop` on its pull request, or see `holdpoint stop --help`"),
                                 new Validation(
                                         "request.operation != 'UPDATE' || variables.kubernetes || (" + same + ")",
                                         "holdpoint/R2B: how an apply's pod fares is said by its node; look at the node")))

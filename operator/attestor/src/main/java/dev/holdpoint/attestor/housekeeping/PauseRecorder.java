@@ -20,6 +20,7 @@ import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.settings.RosterHistory;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,7 @@ public final class PauseRecorder implements Runnable {
                 lister.list(ChangeRepository.class),
                 repository -> polled.apply(repository).ifPresent(refs -> {
                     List<String> ids = refs.below(InterventionRequest.PAUSE_TAGS).stream()
-                            .map(refs.byName()::get)
+                            .flatMap(ref -> refs.at(ref).stream())
                             .toList();
                     String uid = repository.getMetadata().getUid();
                     if (!ids.isEmpty() && !ids.equals(judged.get(uid)) && record(repository, refs)) {
@@ -84,7 +85,15 @@ public final class PauseRecorder implements Runnable {
         }
         Ledger ledger = ledgers.apply(repository);
         History history = LedgerHeads.read(ledger, seen);
-        for (SignedTag tag : ports.repositories().apply(repository).tags(refs, InterventionRequest.PAUSE_TAGS)) {
+        // Of a pause and a resume that were signed on the same ledger, the pause wins.
+        List<SignedTag> tags =
+                ports.repositories().apply(repository).tags(refs, InterventionRequest.PAUSE_TAGS).stream()
+                        .sorted(Comparator.comparing(tag -> InterventionRequest.of(tag)
+                                .ok()
+                                .filter(it -> it.action() == InterventionRequest.Action.PAUSE)
+                                .isEmpty()))
+                        .toList();
+        for (SignedTag tag : tags) {
             Instant now = ports.clock().instant().truncatedTo(ChronoUnit.SECONDS);
             Optional<Intervention> entry = entry(tag, history, now);
             if (entry.isPresent()) {

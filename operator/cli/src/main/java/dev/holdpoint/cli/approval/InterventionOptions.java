@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,23 +49,26 @@ final class InterventionOptions {
     }
 
     /**
-     * Signs and pushes the request, unless its tag is there already.
+     * Signs and pushes the request, and returns its tag's ref.
      *
      * @throws UserError if the ledger's roster does not let the user ask for this
      */
-    static void publish(TagSigner signer, History ledger, InterventionRequest request, String stack, String commit) {
+    static String publish(TagSigner signer, History ledger, InterventionRequest request, String stack, String commit) {
         Roster roster = RosterHistory.at(ledger, ledger.head().hex()).orElseThrow();
         String ref = request.ref(signer.person());
-        if (!signer.remote().has(ref)) {
-            signer.publish(
-                    List.of(ref),
-                    commit,
-                    request.message(),
-                    tag -> InterventionRequest.signer(tag, roster, stack, Instant.now())
-                                    instanceof Parsed.Bad<String>(var why)
-                            ? Optional.of(why)
-                            : Optional.empty());
+        // Anyone who may push tags could have taken the name.
+        while (signer.remote().has(ref)) {
+            ref = request.ref(signer.person()) + "_" + UUID.randomUUID();
         }
+        signer.publish(
+                List.of(ref),
+                commit,
+                request.message(),
+                tag -> InterventionRequest.signer(tag, roster, stack, Instant.now())
+                                instanceof Parsed.Bad<String>(var why)
+                        ? Optional.of(why)
+                        : Optional.empty());
+        return ref;
     }
 
     /** Polls the ledger until it has the result; empty at the time limit. */
@@ -82,7 +86,7 @@ final class InterventionOptions {
         return new UserError(
                 Exit.UNAVAILABLE,
                 "your request is pushed, but the attestor has not recorded it within " + timeout + " s, so " + what
-                        + ". It takes effect once the attestor reads it; check the attestor with `holdpoint doctor`");
+                        + ". The attestor must be running, and the stack's settings in force; check both with `holdpoint doctor`");
     }
 
     static void say(CommandSpec spec, String line) {

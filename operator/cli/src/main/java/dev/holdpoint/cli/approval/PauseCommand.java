@@ -12,6 +12,7 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.PodIntended;
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.settings.RecordedStack;
 import java.util.List;
@@ -79,14 +80,14 @@ public final class PauseCommand implements Callable<Integer> {
             return Exit.DONE;
         }
         InterventionRequest request = new InterventionRequest(action, stack, before.head(), reason);
-        InterventionOptions.publish(
+        String ref = InterventionOptions.publish(
                 signer, before, request, stack, emptyCommit(signer.remote().git()));
         History after = options.await(
                         signer.remote(),
                         ledger -> Optional.of(ledger).filter(it -> !new Interventions(it).isCurrent(request)))
                 .orElseThrow(() -> options.unconfirmed(
                         action == Action.PAUSE ? "applies may still start" : "applies are still paused"));
-        removeTag(signer, request);
+        removeTag(signer, ref);
         Intervention entry = after.pauses().stream()
                 .filter(it -> it.request().equals(Optional.of(request)))
                 .findFirst()
@@ -102,7 +103,7 @@ public final class PauseCommand implements Callable<Integer> {
                                     + change + options.signing.flags()));
             say(
                     spec,
-                    "Plans and approvals go on. To continue, run: holdpoint resume" + (isAll() ? "" : " " + stack)
+                    "Plans and approvals go on. To continue, run: " + CommandText.resume(stack)
                             + options.signing.flags());
         }
         return Exit.DONE;
@@ -139,8 +140,7 @@ public final class PauseCommand implements Callable<Integer> {
     }
 
     /** The ledger has its own copy. A forge may forbid the deletion, and the tag then stays without effect. */
-    private static void removeTag(TagSigner signer, InterventionRequest request) {
-        String ref = request.ref(signer.person());
+    private static void removeTag(TagSigner signer, String ref) {
         signer.remote().git().attempt("update-ref", "-d", ref);
         signer.remote().git().attempt("push", "-q", signer.remote().name(), ":" + ref);
     }

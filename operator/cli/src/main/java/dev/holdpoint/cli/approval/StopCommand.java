@@ -17,6 +17,7 @@ import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.review.text.ObstacleText;
 import java.util.List;
 import java.util.Optional;
@@ -91,8 +92,10 @@ public final class StopCommand implements Callable<Integer> {
         TagSigner signer = options.signing.signer(user);
         List<ChangeName> names = ChangeResolver.of(signer.remote(), spec).all(change);
         History ledger = signer.remote().ledger();
-        List<Apply> applies =
-                names.stream().flatMap(name -> apply(name, ledger).stream()).toList();
+        List<Apply> applies = names.stream()
+                .flatMap(name -> apply(name, ledger).stream())
+                .filter(apply -> isCurrent(signer.remote(), apply))
+                .toList();
         if (applies.isEmpty()) {
             throw new UserError(
                     Exit.REFUSED,
@@ -109,7 +112,7 @@ public final class StopCommand implements Callable<Integer> {
                         ledger,
                         InterventionRequest.toStop(apply.order().template(), kill, reason),
                         apply.order().place().stack(),
-                        signer.remote().fetch(apply.name()));
+                        apply.order().previewCommit());
             }
         }
         return applies.stream()
@@ -130,6 +133,11 @@ public final class StopCommand implements Callable<Integer> {
                 .findFirst()
                 .map(order -> new Apply(name, order))
                 .filter(apply -> !ledger.ended(apply.uid()));
+    }
+
+    /** An order that waited behind another apply is void once its change is planned again. */
+    private static boolean isCurrent(ChangeRemote remote, Apply apply) {
+        return remote.fetch(apply.name()).equals(apply.order().previewCommit());
     }
 
     private void confirmKill(List<Apply> applies, History ledger) {
@@ -167,8 +175,8 @@ public final class StopCommand implements Callable<Integer> {
                     if (!kill) {
                         say(
                                 spec,
-                                "To kill the engine, run: holdpoint stop " + apply.name() + " --kill"
-                                        + options.signing.flags());
+                                "To kill the engine, run: "
+                                        + CommandText.kill(apply.name().toString()) + options.signing.flags());
                     }
                 });
         return end.isPresent() ? Exit.DONE : Exit.UNAVAILABLE;

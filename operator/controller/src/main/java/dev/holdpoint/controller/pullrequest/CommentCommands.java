@@ -177,8 +177,12 @@ final class CommentCommands {
         if (stoppable.isEmpty()) {
             return PullRequestNotices.reply(Problem.NOTHING_TO_STOP, "");
         }
-        return stoppable.stream().anyMatch(change -> discussion.isApprover(command.author(), ChangeGroup.stack(change)))
-                ? PullRequestNotices.stopping(stop.kill())
+        List<String> others = stoppable.stream()
+                .map(ChangeGroup::stack)
+                .filter(stack -> !discussion.isApprover(command.author(), stack))
+                .toList();
+        return others.size() < stoppable.size()
+                ? PullRequestNotices.stopping(stop.kill(), others)
                 : PullRequestNotices.reply(Problem.MAY_NOT_STOP, "");
     }
 

@@ -14,8 +14,13 @@ public sealed interface ApplyRun {
      * @param podUid its pod; empty while there is none
      * @param why what it waits for; empty when nobody said
      * @param until when it is given up
+     * @param denied whether the API server refuses its pod
      */
-    record Starting(String podUid, String why, Instant until) implements ApplyRun {}
+    record Starting(String podUid, String why, Instant until, boolean denied) implements ApplyRun {
+        public Starting(String podUid, String why, Instant until) {
+            this(podUid, why, until, false);
+        }
+    }
 
     /** It is still {@link Starting} after the time that the stack gives it. */
     record Stuck(String podUid, String why) implements ApplyRun {}

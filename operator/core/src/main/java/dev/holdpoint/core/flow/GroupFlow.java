@@ -87,6 +87,11 @@ public record GroupFlow(List<GroupMember> members) {
         boolean started = members.stream().anyMatch(it -> STARTED.contains(it.progress()));
         Optional<GroupMember> own =
                 members.stream().filter(it -> it.stack().equals(stack)).findFirst();
+        if (started && own.filter(it -> it.progress() == Progress.STOPPED).isPresent()) {
+            return Optional.of(new Hold(
+                    "approved, and not applied: the pull request's applies were stopped; plan it again to continue",
+                    Actor.REQUESTER));
+        }
         List<GroupMember> unready = members.stream()
                 .filter(it -> !started && !it.stack().equals(stack) && !isReady(it))
                 .filter(it -> !own.flatMap(GroupMember::skips).equals(Optional.of(it.stack())))

@@ -32,13 +32,16 @@ final class OrderFlow {
                         .orElseGet(() -> beforeLock(seen, seen.order().get())));
     }
 
-    /** A stop is reported before anything else. A request is looked for only when nothing else is to be done. */
+    /** A stop is reported before anything else. A request is looked for while the apply waits or runs. */
     private static FlowDecision<AttestStep> orStop(AttestSnapshot seen, FlowDecision<AttestStep> otherwise) {
         StopView stop = seen.stop();
         if (stop.recorded().isPresent() && !stop.reported()) {
             return decision(new AttestStep.MarkStopping(), stop.recorded().get().words(), Actor.HOLDPOINT);
         }
-        boolean idle = otherwise.step() instanceof AttestStep.Wait && !(seen.apply() instanceof ApplyRun.Leaving);
+        // A hold can keep the pod from being named for long.
+        boolean idle =
+                (otherwise.step() instanceof AttestStep.Wait || otherwise.step() instanceof AttestStep.PushIntent)
+                        && !(seen.apply() instanceof ApplyRun.Leaving);
         return idle && stop.requested().get()
                 ? decision(new AttestStep.RecordStop(), "recording a request to stop the apply", Actor.HOLDPOINT)
                 : otherwise;
@@ -60,6 +63,12 @@ final class OrderFlow {
     }
 
     private static FlowDecision<AttestStep> beforeLock(AttestSnapshot seen, long order) {
+        boolean waiting = seen.apply() instanceof ApplyRun.Starting
+                || seen.apply() instanceof ApplyRun.Started
+                || seen.apply() instanceof ApplyRun.Idle;
+        if (waiting && seen.heldBack().isPresent()) {
+            return waits(seen.heldBack().get(), Actor.PLATFORM);
+        }
         return switch (seen.apply()) {
             case ApplyRun.Unreachable unreachable -> unreachable(unreachable);
             case ApplyRun.NotStarted not -> waits("approved; waiting for the apply run", Actor.HOLDPOINT);
@@ -117,7 +126,7 @@ final class OrderFlow {
                                 "the apply pod cannot start yet: " + starting.why() + "; given up at "
                                         + starting.until(),
                                 Actor.PLATFORM)
-                        .with(starting.podUid().isEmpty() ? RunObstacle.POD_DENIED : RunObstacle.POD_PENDING);
+                        .with(starting.denied() ? RunObstacle.POD_DENIED : RunObstacle.POD_PENDING);
     }
 
     /** Until its pod is gone it could start after all; where there never was one, none has a right to claim. */

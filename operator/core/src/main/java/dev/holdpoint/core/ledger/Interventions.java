@@ -47,9 +47,11 @@ public record Interventions(History history) {
     }
 
     private static boolean overlaps(Intervention entry, InterventionRequest request) {
+        // A pause of one stack leaves a request to pause all of them open.
+        boolean widens = request.action() == Action.PAUSE && entry.action() == Action.PAUSE;
         return !entry.action().endsApply()
                 && (entry.coversAll()
                         || entry.stack().equals(request.target())
-                        || request.target().equals(InterventionRequest.ALL_STACKS));
+                        || (request.target().equals(InterventionRequest.ALL_STACKS) && !widens));
     }
 }

@@ -30,6 +30,16 @@ public final class CommandText {
         return "holdpoint allow " + change + " --commit " + commit;
     }
 
+    /** @param stack a name, or {@code *} for all */
+    public static String resume(String stack) {
+        return stack.equals("*") ? "holdpoint resume" : "holdpoint resume " + stack;
+    }
+
+    /** @param change namespace/name */
+    public static String kill(String change) {
+        return "holdpoint stop " + change + " --kill";
+    }
+
     /** Empty if the address cannot be shown so that it is safe to paste. */
     public static Optional<String> lift(String guard, String address) {
         return Optional.of(address)

@@ -5,7 +5,6 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.approval.ApprovalStatement;
-import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
@@ -16,6 +15,7 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
@@ -107,9 +107,8 @@ public record ChangeContext(
     public Optional<String> pause() {
         return new Interventions(history)
                 .pause(stack())
-                .map(pause -> "approved, and paused: " + pause.words()
-                        + ". An approver continues with `holdpoint resume"
-                        + (pause.stack().equals(InterventionRequest.ALL_STACKS) ? "" : " " + pause.stack()) + "`");
+                .map(pause -> "approved, and paused: " + pause.words() + ". An approver continues with `"
+                        + CommandText.resume(pause.stack()) + "`");
     }
 
     /** See {@link History#isArchived}. */

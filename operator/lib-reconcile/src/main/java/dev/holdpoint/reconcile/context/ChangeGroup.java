@@ -107,12 +107,23 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
         return new GroupFlow(stacks.stream()
                 .map(stack -> new GroupMember(
                         stack,
-                        find(stack).map(ChangeGroup::progress).orElse(Progress.PLANNING),
+                        find(stack).map(this::progressInGroup).orElse(Progress.PLANNING),
                         GroupFlow.upstreams(stack, stacks, reads, staging),
                         find(stack).flatMap(ChangeGroup::appliedAt),
                         !GroupFlow.upstreams(stack, stacks, reads).isEmpty(),
                         skips(stack)))
                 .toList());
+    }
+
+    /** Once a person has stopped one apply, the stacks that have no order yet get none. */
+    private Progress progressInGroup(InfrastructureChange change) {
+        return phase(change) == Phase.AwaitingApproval
+                        && changes.stream()
+                                .anyMatch(it -> it.getStatus() != null
+                                        && it.getStatus().stop != null
+                                        && !stack(it).equals(stack(change)))
+                ? Progress.STOPPED
+                : progress(change);
     }
 
     /** The status only lifts the group's order. The attestor verifies the signatures before it numbers an order. */

@@ -116,7 +116,13 @@ public final class ApplyRuns {
     private ApplyRun starting(String pod, Runs.Observation observation, StackTimes times) {
         Instant until = observation.made().plus(times.start());
         String why = observation.unstarted().map(Runs.Unstarted::why).orElse("");
-        return clock.instant().isBefore(until) ? new ApplyRun.Starting(pod, why, until) : new ApplyRun.Stuck(pod, why);
+        return clock.instant().isBefore(until)
+                ? new ApplyRun.Starting(
+                        pod,
+                        why,
+                        until,
+                        observation.unstarted().filter(Runs.Unstarted::denied).isPresent())
+                : new ApplyRun.Stuck(pod, why);
     }
 
     private ApplyRun working(String pod, Runs.Observation observation, Optional<LockStatus> lock, StackTimes times) {

@@ -3,6 +3,7 @@ package dev.holdpoint.review.text;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.text.CommandText;
 import java.util.Optional;
 
 /** What a person can do about {@code status.obstacle}. The status message has its cause. */
@@ -52,7 +53,7 @@ public record ObstacleText(String advice, String command) {
                     case Stopping ->
                         new ObstacleText(
                                 KILL_WARNING + " If the engine does not exit and you accept that, an approver runs:",
-                                "holdpoint stop " + name + " --kill");
+                                CommandText.kill(name));
                     case LockHeld ->
                         new ObstacleText(
                                 "This change continues when the lock is free. To see whether that apply is still running:",

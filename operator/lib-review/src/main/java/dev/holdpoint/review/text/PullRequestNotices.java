@@ -2,6 +2,8 @@ package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.digest.Sha256;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Holdpoint's replies to commands, and its comments on a pull request that has no plan. */
 public final class PullRequestNotices {
@@ -71,12 +73,16 @@ public final class PullRequestNotices {
                 + (problem == Problem.UNKNOWN ? USAGE : "");
     }
 
-    /** The reply to {@code stop}. */
-    public static String stopping(boolean kill) {
+    /** @param others the stacks whose applies the commenter may not stop */
+    public static String stopping(boolean kill, List<String> others) {
         return (kill
                         ? "The engine is killed if it was asked to stop before, and interrupted otherwise."
                         : "Stopping the apply: the engine starts nothing new, and stores the state. If it does not exit, comment `/holdpoint stop -kill`.")
-                + " " + ObstacleText.KILL_WARNING + "\n\nHoldpoint's comment shows the result.\n";
+                + " " + ObstacleText.KILL_WARNING + "\n\nHoldpoint's comment shows the result.\n"
+                + (others.isEmpty()
+                        ? ""
+                        : "\n**Not stopped, because you may not approve them:** "
+                                + others.stream().map(MarkdownText::code).collect(Collectors.joining(", ")) + "\n");
     }
 
     public static String needsPermission(String stack, String commit, boolean fork) {

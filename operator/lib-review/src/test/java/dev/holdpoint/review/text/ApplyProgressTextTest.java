@@ -55,6 +55,8 @@ class ApplyProgressTextTest {
                 - and 499 more
 
                 </details>
+
+                To interrupt the apply, an approver comments `/holdpoint stop`.
                 """);
     }
 

@@ -8,6 +8,7 @@ import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.ports.AdmissionHealth;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateStore;
@@ -114,13 +115,19 @@ final class GateWaits {
      */
     ApplyOrder awaitIntent(ChangeContext context, Approval approval) {
         boolean readsForge = context.settings().hasForge();
-        Instant end = steady.instant().plus(parts.intentLimit().multipliedBy(readsForge ? FORGE_PATIENCE : 1));
+        Duration limit = parts.intentLimit().multipliedBy(readsForge ? FORGE_PATIENCE : 1);
+        Instant end = steady.instant().plus(limit);
         History history = context.history();
         Duration pause = FIRST_POLL;
         Stalled refused = null;
         for (int poll = 1;
-                intent(history, approval).isEmpty() && steady.instant().isBefore(end);
+                isPaused(history)
+                        || (intent(history, approval).isEmpty()
+                                && steady.instant().isBefore(end));
                 poll++) {
+            if (isPaused(history)) {
+                end = steady.instant().plus(limit);
+            }
             pause(pause);
             pause = Collections.min(List.of(pause.plus(pause.dividedBy(10)), LONGEST_POLL));
             try {
@@ -129,7 +136,9 @@ final class GateWaits {
                     history = context.ledger().read(noted);
                     refused = null;
                 }
-                if (readsForge && intent(history, approval).isEmpty() && hasEnded(observation.change())) {
+                if ((isPaused(history)
+                                || (readsForge && intent(history, approval).isEmpty()))
+                        && hasEnded(observation.change())) {
                     return null;
                 }
             } catch (Unavailable e) {
@@ -144,6 +153,11 @@ final class GateWaits {
         return intent(history, approval)
                 .flatMap(intent -> ApplyOrder.of(approval, intent.order(), Optional.of(intent.pod()), subject.podUid()))
                 .orElse(null);
+    }
+
+    /** A pause can last longer than any other wait, and must not end an approved order. */
+    private boolean isPaused(History history) {
+        return new Interventions(history).pause(subject.stack()).isPresent();
     }
 
     /** The attestor names no pod once the pull request is closed, or the order has given way to another. */

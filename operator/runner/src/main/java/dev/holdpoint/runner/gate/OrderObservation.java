@@ -108,7 +108,7 @@ final class OrderObservation {
         Interventions interventions = new Interventions(context.history());
         Optional<Intervention> stop = interventions.stops(subject.uid(), subject.round()).stream()
                 .findFirst()
-                // Before the lock, a pause only keeps the attestor from naming this pod, which then waits.
+                // Before the lock, the pod waits for the end of a pause.
                 .or(() -> interventions
                         .pause(subject.stack())
                         .filter(any -> context.change().getStatus().phase == Phase.Applying));
