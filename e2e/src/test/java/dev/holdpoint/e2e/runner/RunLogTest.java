@@ -6,7 +6,7 @@ import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.follow.LogsCommand;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.e2e.cluster.Wait;
-import dev.holdpoint.encryption.CipherKeys;
+import dev.holdpoint.e2e.install.StatesKey;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.KubeRunLogs;
@@ -39,8 +39,7 @@ final class RunLogTest {
     @Test
     void a_secret_that_a_provisioner_prints_is_in_the_full_log_and_nowhere_else() throws Exception {
         Path leave = folder.resolve("leave");
-        String key =
-                Files.writeString(folder.resolve("states"), CipherKeys.OPENSSL).toString();
+        String key = StatesKey.in(folder).toString();
         try (RealEngineShop shop = new RealEngineShop(folder)) {
             shop.ask(RealEngineShop.newFile(
                     """
@@ -50,7 +49,7 @@ final class RunLogTest {
               }
             }
             """.formatted(Files.writeString(folder.resolve("password"), SECRET + "\n"), leave)));
-            RunLogs logs = new KubeRunLogs(shop.world.kube.client(), HybridCipher.toward(CipherKeys.PUBLIC));
+            RunLogs logs = new KubeRunLogs(shop.world.kube.client(), HybridCipher.toward(StatesKey.publicHalf(folder)));
             String uid = shop.roles.change().getMetadata().getUid();
             shop.output =
                     kind -> (part, text) -> logs.store(new RunLogs.LogId(Shop.STACK, uid, 1, kind, 1), part, text);

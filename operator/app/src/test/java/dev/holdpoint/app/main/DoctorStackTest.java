@@ -19,6 +19,7 @@ import dev.holdpoint.ports.ProviderCache;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunInputs;
 import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.Runs;
 import dev.holdpoint.ports.StackCheck;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Changes;
@@ -151,6 +152,27 @@ final class DoctorStackTest {
                         "!!   registry:",
                         "no route");
         assertThat(said.exit()).isEqualTo(Exit.STALLED);
+    }
+
+    @Test
+    void a_denied_pod_is_reported_without_waiting() throws IOException {
+        Optional<Runs.Unstarted> denied = Optional.of(new Runs.Unstarted("holdpoint/R2: an added container", true));
+        world.runs.afterStart = () -> world.runs.sights.put(
+                RunKind.PLAN,
+                new Runs.Observation(
+                        "plan-1",
+                        1,
+                        Optional.empty(),
+                        Optional.empty(),
+                        world.now,
+                        Optional.empty(),
+                        Optional.empty(),
+                        denied,
+                        denied,
+                        List.of("plan-1")));
+
+        assertThat(doctor("--stack", Shop.STACK).output())
+                .contains("as a plan would: holdpoint/R2: an added container");
     }
 
     @Test

@@ -81,6 +81,9 @@ final class CheckRun implements RunApi {
                     .map(why -> "its pod reported nothing (" + why
                             + "); it must be able to reach the operator's port 8443");
         }
+        if (run.unplaced().filter(Runs.Unstarted::denied).isPresent()) {
+            return run.unplaced().map(Runs.Unstarted::why);
+        }
         return ports.steady().instant().isBefore(deadline)
                 ? Optional.empty()
                 : Optional.of(("it had no result after " + LIMIT.toMinutes() + " minutes. "
