@@ -82,6 +82,36 @@ class PolledRefsTest {
     }
 
     @Test
+    void a_file_over_the_limit_in_old_history_stops_nothing_and_is_not_blamed_for_a_branch() {
+        push("refs/heads/main", 4 * MIB);
+        scene.put(FILE, "small again\n");
+        scene.put("stack/main.tf", "# old\n");
+        String fork = scene.commit("Fork");
+        for (int i = 0; i < 6; i++) {
+            scene.put("stack/main.tf", "# " + i + "\n");
+            scene.commit("Edit");
+        }
+        scene.force("HEAD:refs/heads/main");
+        scene.git("checkout", "-q", "-B", "feature", fork);
+        scene.put("new.bin", new byte[4 * MIB]);
+        scene.commit("Large");
+        scene.force("HEAD:" + FEATURE);
+
+        Refs refs = repository.fetch();
+
+        assertThat(repository.bring(refs, FEATURE))
+                .isInstanceOf(UntrustedRef.TooMuch.class)
+                .asString()
+                .contains("large file new.bin")
+                .doesNotContain("main.tf");
+        assertThat(repository.contains(refs.at("refs/heads/main").orElseThrow(), fork))
+                .isTrue();
+        assertThat(repository.file(fork, "stack/main.tf").orElseThrow())
+                .asString()
+                .isEqualTo("# old\n");
+    }
+
+    @Test
     void other_branches_tags_and_pull_requests_are_neither_listed_nor_fetched() {
         String large = push(FEATURE, 4 * MIB);
         scene.force("HEAD:refs/tags/v1");

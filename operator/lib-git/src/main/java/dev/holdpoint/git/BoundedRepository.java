@@ -136,6 +136,11 @@ final class BoundedRepository extends FileRepository {
     /** Corrects Git's {@code shallow} file, in which the remote has listed the commits at which it stopped. */
     void markShallow() throws IOException {
         Set<ObjectId> listed = Set.copyOf(getObjectDatabase().getShallowCommits());
+        // Behind a commit that it deepens, a JGit server sends more than it says.
+        findOldest(oldest.stream()
+                .filter(id -> !listed.contains(id))
+                .map(ObjectId::name)
+                .toList());
         oldest = Stream.concat(oldest.stream(), listed.stream())
                 .filter(this::lacksParent)
                 .collect(Collectors.toUnmodifiableSet());

@@ -4,10 +4,14 @@ import dev.holdpoint.git.UntrustedRefs.Came;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.eclipse.jgit.errors.TransportException;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.NullProgressMonitor;
@@ -15,6 +19,7 @@ import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectReader;
 import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.revwalk.ObjectWalk;
+import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevObject;
 import org.eclipse.jgit.transport.FetchConnection;
 import org.eclipse.jgit.transport.FilterSpec;
@@ -83,7 +88,7 @@ final class LargeFiles {
             });
             return tip.isEmpty()
                     ? List.of()
-                    : history.readFiles(into::plainReader, reader -> missingBlobs(reader, tip.get()));
+                    : history.readFiles(into::plainReader, reader -> missingBlobs(reader, into, tip.get()));
         } finally {
             FileUtils.delete(temporary.toFile(), FileUtils.RECURSIVE);
         }
@@ -101,19 +106,33 @@ final class LargeFiles {
         }
     }
 
-    private List<String> missingBlobs(ObjectReader in, ObjectId tip) throws IOException {
+    /** The files of the commits that a ref is built on are left out: a shallow copy lacks them too, whatever their size. */
+    private void markNewTrees(ObjectWalk walk, BoundedRepository fetched, RevObject tip) throws IOException {
+        if (!(tip instanceof RevCommit head)) {
+            walk.markStart(tip);
+            return;
+        }
+        Set<RevCommit> seen = new HashSet<>(Set.of(head));
+        Deque<RevCommit> open = new ArrayDeque<>(seen);
+        while (!open.isEmpty()) {
+            RevCommit commit = walk.parseCommit(open.remove());
+            if (fetched.getObjectDatabase().has(commit)
+                    && !own.getObjectDatabase().has(commit)) {
+                walk.markStart(commit.getTree());
+                Stream.of(commit.getParents()).filter(seen::add).forEach(open::add);
+            } else {
+                walk.markUninteresting(commit.getTree());
+            }
+        }
+    }
+
+    private List<String> missingBlobs(ObjectReader in, BoundedRepository fetched, ObjectId tip) throws IOException {
         List<String> files = new ArrayList<>();
         try (ObjectWalk walk = new ObjectWalk(in)) {
             walk.setRetainBody(false);
-            walk.markStart(walk.parseAny(tip));
-            for (String known : own.kept()) {
-                walk.markUninteresting(walk.parseAny(ObjectId.fromString(known)));
-            }
-            // The walk yields trees and blobs only after its last commit.
-            RevObject commit = walk.next();
-            while (commit != null) {
-                commit = walk.next();
-            }
+            markNewTrees(walk, fetched, walk.peel(walk.parseAny(tip)));
+            // Starts the walk, which has no commit to yield.
+            walk.next();
             for (RevObject next = walk.nextObject();
                     next != null && files.size() < MOST_NAMED;
                     next = walk.nextObject()) {
