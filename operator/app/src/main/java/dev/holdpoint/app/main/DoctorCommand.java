@@ -104,12 +104,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     /** Without the options a kubeconfig is not required, since {@code --workstation} also works without a cluster. */
     private KubernetesClient client() {
-        CommandLine.ParseResult given = spec.commandLine().getParseResult();
-        return given.hasMatchedOption("--kubeconfig") || given.hasMatchedOption("--context")
-                ? cluster.client()
-                : new KubernetesClientBuilder()
-                        .withHttpClientFactory(new JdkHttpClientFactory())
-                        .build();
+        return cluster.clientOrUnconfigured();
     }
 
     private int examine() {
