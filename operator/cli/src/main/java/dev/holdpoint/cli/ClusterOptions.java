@@ -25,7 +25,7 @@ public final class ClusterOptions {
 
     /** A client for the selected cluster, which the caller closes. */
     public KubernetesClient client() {
-        Kubeconfig selected = read();
+        SelectedKubeconfig selected = read();
         if (selected.context().isEmpty() && (kubeconfig != null || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
             throw new UserError(
                     Exit.BAD_INPUT, "no cluster is selected; set KUBECONFIG, or pass --kubeconfig or --context");
@@ -56,8 +56,8 @@ public final class ClusterOptions {
         return flags;
     }
 
-    private Kubeconfig read() {
-        Kubeconfig selected = Kubeconfig.read(kubeconfig, context);
+    private SelectedKubeconfig read() {
+        SelectedKubeconfig selected = SelectedKubeconfig.read(kubeconfig, context);
         // The client falls back to the current context, which may be another cluster.
         if (context != null && selected.context().filter(context::equals).isEmpty()) {
             throw new UserError(Exit.BAD_INPUT, "the kubeconfig has no context " + context);

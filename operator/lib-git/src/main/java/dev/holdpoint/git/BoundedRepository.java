@@ -218,7 +218,7 @@ final class BoundedRepository extends FileRepository {
     }
 
     /** Gives JGit these readers while this thread does the work. */
-    <T> T readThrough(Supplier<ObjectReader> instead, Attempt<T> work) throws IOException {
+    <T> T readThrough(Supplier<ObjectReader> instead, LocalWork<T> work) throws IOException {
         readers.set(instead);
         try {
             return work.run();

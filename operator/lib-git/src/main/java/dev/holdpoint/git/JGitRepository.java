@@ -153,7 +153,7 @@ public final class JGitRepository implements Repository, AutoCloseable {
         local.trusted().close();
     }
 
-    private <T> T locally(Attempt<T> work) {
+    private <T> T locally(LocalWork<T> work) {
         return LocalReading.locally(remote, work);
     }
 

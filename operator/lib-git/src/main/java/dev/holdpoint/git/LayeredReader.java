@@ -78,7 +78,7 @@ final class LayeredReader extends ObjectReader {
         return false;
     }
 
-    private <T> T first(AnyObjectId id, int type, Reading<T> reading) throws IOException {
+    private <T> T first(AnyObjectId id, int type, RepeatableRead<T> reading) throws IOException {
         for (Layer layer : layers) {
             try {
                 if (layer.shows(id)) {

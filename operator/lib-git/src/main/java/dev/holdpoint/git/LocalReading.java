@@ -62,15 +62,15 @@ final class LocalReading {
         return where.get().getObjectDatabase().newReader();
     }
 
-    private <T> T read(Reading<T> reading) {
+    private <T> T read(RepeatableRead<T> reading) {
         return explained(() -> history.readFiles(this::local, reading));
     }
 
-    private <T> T readCommits(Reading<T> reading) {
+    private <T> T readCommits(RepeatableRead<T> reading) {
         return explained(() -> history.readCommits(this::local, reading));
     }
 
-    private <T> T explained(Attempt<T> attempt) {
+    private <T> T explained(LocalWork<T> attempt) {
         try {
             return attempt.run();
         } catch (MissingObjectException e) {
@@ -248,7 +248,7 @@ final class LocalReading {
         });
     }
 
-    static <T> T locally(GitRemote remote, Attempt<T> work) {
+    static <T> T locally(GitRemote remote, LocalWork<T> work) {
         try {
             return work.run();
         } catch (IOException e) {

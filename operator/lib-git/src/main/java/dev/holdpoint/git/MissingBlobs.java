@@ -16,7 +16,7 @@ final class MissingBlobs {
     private MissingBlobs() {}
 
     /** Runs a read with an empty file in place of each missing one, and discards its result. */
-    static Set<ObjectId> of(Supplier<ObjectReader> readers, Reading<?> reading) throws IOException {
+    static Set<ObjectId> of(Supplier<ObjectReader> readers, RepeatableRead<?> reading) throws IOException {
         Set<ObjectId> missing = new HashSet<>();
         try (ObjectReader real = readers.get()) {
             reading.with(new ObjectReader.Filter() {

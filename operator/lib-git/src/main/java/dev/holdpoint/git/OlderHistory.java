@@ -52,7 +52,7 @@ final class OlderHistory implements AutoCloseable {
      *
      * @throws MissingObjectException only if no trusted ref has the commit in its history
      */
-    <T> T readCommits(Supplier<ObjectReader> local, Reading<T> reading) throws IOException {
+    <T> T readCommits(Supplier<ObjectReader> local, RepeatableRead<T> reading) throws IOException {
         // A long walk finds nearly all of its commits in the partial history, and each miss costs a look at the disk.
         Supplier<ObjectReader> readers =
                 () -> layered(commits.flatMap(PartialHistory::reader), Optional.of(local.get()));
@@ -60,7 +60,7 @@ final class OlderHistory implements AutoCloseable {
     }
 
     /** Reads the folders and files of commits. */
-    <T> T readFiles(Supplier<ObjectReader> local, Reading<T> reading) throws IOException {
+    <T> T readFiles(Supplier<ObjectReader> local, RepeatableRead<T> reading) throws IOException {
         Supplier<ObjectReader> readers = () -> withTrees(local.get());
         return repeat(
                 () -> read(readers, reading),
@@ -75,7 +75,7 @@ final class OlderHistory implements AutoCloseable {
      *
      * @param push has sent nothing if it throws {@link MissingObjectException}
      */
-    <T> T push(BoundedRepository from, Attempt<T> push) throws IOException {
+    <T> T push(BoundedRepository from, LocalWork<T> push) throws IOException {
         Supplier<ObjectReader> readers = () -> {
             Set<ObjectId> roots = from.oldest();
             Optional<Layer> folders =
@@ -104,7 +104,7 @@ final class OlderHistory implements AutoCloseable {
         boolean supplies(MissingObjectException missing) throws IOException;
     }
 
-    private static <T> T repeat(Attempt<T> attempt, Remedy remedy) throws IOException {
+    private static <T> T repeat(LocalWork<T> attempt, Remedy remedy) throws IOException {
         Set<ObjectId> missed = new HashSet<>();
         while (true) {
             try {
@@ -118,7 +118,7 @@ final class OlderHistory implements AutoCloseable {
     }
 
     /** @param others objects that will be missed next, for the same fetch */
-    private boolean fetchObject(ObjectId id, Attempt<Set<ObjectId>> others) throws IOException {
+    private boolean fetchObject(ObjectId id, LocalWork<Set<ObjectId>> others) throws IOException {
         if (trees.isPresent() && !own.isComplete()) {
             Set<ObjectId> ids = new HashSet<>(others.run());
             ids.add(id);
@@ -162,7 +162,7 @@ final class OlderHistory implements AutoCloseable {
                 Stream.concat(first.stream(), second.stream()).map(Layer::new).toList(), Set::of);
     }
 
-    private static <T> T read(Supplier<ObjectReader> readers, Reading<T> reading) throws IOException {
+    private static <T> T read(Supplier<ObjectReader> readers, RepeatableRead<T> reading) throws IOException {
         try (ObjectReader reader = readers.get()) {
             return reading.with(reader);
         }

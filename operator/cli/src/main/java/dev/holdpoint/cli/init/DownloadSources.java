@@ -17,9 +17,17 @@ import java.util.stream.Stream;
  * The registries and mirrors that all new stacks download from. A component is null for the engine's default.
  *
  * @param caBundle PEM certificates of their private CA
+ * @param releaseKeys the earlier stacks' keys for a release mirror
+ * @param credentials the names of the earlier stacks' download tokens
  */
 record DownloadSources(
-        String providerMirror, String providerRegistry, String releaseMirror, String moduleRegistry, String caBundle) {
+        String providerMirror,
+        String providerRegistry,
+        String releaseMirror,
+        String moduleRegistry,
+        String caBundle,
+        String releaseKeys,
+        List<String> credentials) {
     /** The flags, over the values that all earlier stacks share. */
     static DownloadSources of(InitContext context, List<StackSpec> earlier) {
         InitOptions options = context.options();
@@ -39,7 +47,9 @@ record DownloadSources(
                 choose(
                         options.providerCaFile == null ? null : context.certificates(options.providerCaFile),
                         providers,
-                        it -> it.caBundle));
+                        it -> it.caBundle),
+                choose(null, providers, it -> it.releaseKeys),
+                choose(null, providers, it -> it.credentials));
         StackSpec sample = new StackSpec();
         sample.providerDownloads = new ProviderDownloads();
         sample.moduleDownloads = new ModuleDownloads();
@@ -53,8 +63,8 @@ record DownloadSources(
         return sources;
     }
 
-    private static <T> String choose(String flag, List<T> earlier, Function<T, String> field) {
-        List<String> values = earlier.stream().map(field).distinct().toList();
+    private static <T, V> V choose(V flag, List<T> earlier, Function<T, V> field) {
+        List<V> values = earlier.stream().map(field).distinct().toList();
         return flag == null && values.size() == 1 ? values.getFirst() : flag;
     }
 
@@ -64,6 +74,8 @@ record DownloadSources(
             spec.providerDownloads.registry = providerRegistry;
             spec.providerDownloads.releaseMirror = releaseMirror;
             spec.providerDownloads.caBundle = caBundle;
+            spec.providerDownloads.releaseKeys = releaseKeys;
+            spec.providerDownloads.credentials = credentials;
         }
         if (spec.moduleDownloads != null && moduleRegistry != null) {
             spec.moduleDownloads.registry = moduleRegistry;

@@ -4,6 +4,6 @@ import java.io.IOException;
 
 /** Work on local objects. */
 @FunctionalInterface
-interface Attempt<T> {
+interface LocalWork<T> {
     T run() throws IOException;
 }

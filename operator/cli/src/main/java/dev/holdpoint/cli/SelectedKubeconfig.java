@@ -20,14 +20,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** One context of the user's kubeconfig files. Reading it starts no login plugin. */
-final class Kubeconfig {
+final class SelectedKubeconfig {
     /** The client's default of ten retries keeps a user waiting for 20 seconds when the cluster is unreachable. */
     private static final int RETRIES = 3;
 
     private final Config config;
     private final Optional<ExecConfig> plugin;
 
-    private Kubeconfig(Config config, Optional<ExecConfig> plugin) {
+    private SelectedKubeconfig(Config config, Optional<ExecConfig> plugin) {
         this.config = config;
         this.plugin = plugin;
     }
@@ -36,7 +36,7 @@ final class Kubeconfig {
      * @param file null for {@code $KUBECONFIG}, {@code ~/.kube/config} or a pod's service account
      * @param context null for the current one
      */
-    static Kubeconfig read(Path file, String context) {
+    static SelectedKubeconfig read(Path file, String context) {
         if (file != null && !Files.isReadable(file)) {
             throw new UserError(Exit.BAD_INPUT, "cannot read the kubeconfig " + file);
         }
@@ -48,9 +48,9 @@ final class Kubeconfig {
                         .toList();
         try {
             if (files.isEmpty()) {
-                return new Kubeconfig(Config.autoConfigure(context), Optional.empty());
+                return new SelectedKubeconfig(Config.autoConfigure(context), Optional.empty());
             }
-            Kubeconfig merged = merge(files, context);
+            SelectedKubeconfig merged = merge(files, context);
             if (file == null) {
                 Config.configFromSysPropsOrEnvVars(merged.config);
             }
@@ -62,7 +62,7 @@ final class Kubeconfig {
     }
 
     /** Takes the plugins out first. The client would parse a plugin's stderr too, and log the token when that fails. */
-    private static Kubeconfig merge(List<File> files, String context) {
+    private static SelectedKubeconfig merge(List<File> files, String context) {
         var parsed =
                 files.stream().map(KubeConfigUtils::parseConfig).toArray(io.fabric8.kubernetes.api.model.Config[]::new);
         Map<String, Optional<ExecConfig>> plugins = new HashMap<>();
@@ -77,7 +77,7 @@ final class Kubeconfig {
         }
         Config config = Config.empty();
         KubeConfigUtils.merge(config, context, parsed);
-        return new Kubeconfig(
+        return new SelectedKubeconfig(
                 config,
                 Optional.ofNullable(config.getCurrentContext())
                         .flatMap(it -> plugins.getOrDefault(it.getContext().getUser(), Optional.empty())));

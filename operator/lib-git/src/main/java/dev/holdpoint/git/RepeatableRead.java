@@ -5,6 +5,6 @@ import org.eclipse.jgit.lib.ObjectReader;
 
 /** A read of local objects that can be repeated. */
 @FunctionalInterface
-interface Reading<T> {
+interface RepeatableRead<T> {
     T with(ObjectReader reader) throws IOException;
 }
