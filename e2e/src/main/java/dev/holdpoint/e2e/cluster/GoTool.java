@@ -19,6 +19,8 @@ public enum GoTool {
     TOFU("tofu", "opentofu", "github.com/opentofu/opentofu/cmd/tofu"),
     HELM("helm", "helm", "helm.sh/helm/v4/cmd/helm"),
     REGISTRY("registry", "registry", "github.com/distribution/distribution/v3/cmd/registry"),
+    /** Enforces NetworkPolicies. */
+    KUBE_ROUTER("kube-router", "kube-router", "github.com/cloudnativelabs/kube-router/v2/cmd/kube-router"),
     /** A small provider of the engines that talks to nobody. */
     PROVIDER_TIME("terraform-provider-time", "provider-time", "github.com/hashicorp/terraform-provider-time"),
     /** From conda-forge only: Gitea's Go module lacks the web assets, which are built with Node.js. */
@@ -51,7 +53,7 @@ public enum GoTool {
             case PROVIDER_TIME -> Optional.of(CondaPackage.PROVIDER_TIME);
             case GITEA -> Optional.of(CondaPackage.GITEA);
             case MINIO -> Optional.of(CondaPackage.MINIO);
-            case REGISTRY -> Optional.empty();
+            case REGISTRY, KUBE_ROUTER -> Optional.empty();
         };
     }
 
@@ -63,7 +65,7 @@ public enum GoTool {
     boolean ofControlPlane() {
         return switch (this) {
             case KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER -> true;
-            case ETCD, KUBELET, KUBECTL, TOFU, HELM, REGISTRY, PROVIDER_TIME, GITEA, MINIO -> false;
+            case ETCD, KUBELET, KUBECTL, TOFU, HELM, REGISTRY, KUBE_ROUTER, PROVIDER_TIME, GITEA, MINIO -> false;
         };
     }
 
@@ -83,7 +85,7 @@ public enum GoTool {
     /** Linker flags; Kubernetes answers an empty {@code /version} without its stamp and clients misbehave. */
     String linkerFlags(String kubernetesVersion) {
         return switch (this) {
-            case ETCD, HELM, REGISTRY, PROVIDER_TIME, GITEA, MINIO -> "-s -w";
+            case ETCD, HELM, REGISTRY, KUBE_ROUTER, PROVIDER_TIME, GITEA, MINIO -> "-s -w";
             case TOFU -> "-s -w -X github.com/opentofu/opentofu/version.dev=no";
             case KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER, KUBELET, KUBECTL ->
                 "-s -w" + stamp("k8s.io/component-base/version", kubernetesVersion)

@@ -32,6 +32,7 @@ public final class NativeCluster implements LocalCluster {
     private final NodeCgroups cgroups;
     private final Sysctls sysctls;
     private final Containerd containerd;
+    private final KubeRouter kubeRouter;
 
     /**
      * What a cluster is made from.
@@ -92,6 +93,7 @@ public final class NativeCluster implements LocalCluster {
         NativeParts parts = new NativeParts(state, site, authority, daemons, tools);
         this.controlPlane = new ControlPlane(parts, options.files());
         this.kubelet = new Kubelet(parts);
+        this.kubeRouter = new KubeRouter(parts);
         this.network = new NodeNetwork(state, site);
         this.cgroups = new NodeCgroups(site);
         this.sysctls = new Sysctls();
@@ -162,6 +164,12 @@ public final class NativeCluster implements LocalCluster {
         }
     }
 
+    /** Lasts until {@link #down}, which removes the firewall rules. */
+    public void enforceNetworkPolicies() {
+        NodeRequirements.installIpset(progress);
+        progress.step("starting kube-router", () -> kubeRouter.start(adminKubeconfig()));
+    }
+
     @Override
     public void down() {
         exclusively(() -> progress.step("stopping the cluster", this::stopAll));
@@ -181,6 +189,7 @@ public final class NativeCluster implements LocalCluster {
         daemons.names().forEach(name -> daemons.stop(name, Duration.ofSeconds(5)));
         daemons.stopStrays();
         if (site.onOwnAddress()) {
+            kubeRouter.removeRules();
             containerd.removeRunFolder();
             cgroups.remove();
             network.remove();

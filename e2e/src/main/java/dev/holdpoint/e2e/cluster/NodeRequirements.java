@@ -63,7 +63,19 @@ public final class NodeRequirements {
 
     /** Installs what is missing, aloud. */
     public static void install(Progress progress) {
-        List<String> missing = missingPackages();
+        install(missingPackages(), progress);
+    }
+
+    /** Installs the one further program that kube-router needs. */
+    static void installIpset(Progress progress) {
+        install(isInstalled("ipset") ? List.of() : List.of("ipset"), progress);
+    }
+
+    private static boolean isInstalled(String program) {
+        return PROGRAM_FOLDERS.stream().anyMatch(folder -> Files.isExecutable(folder.resolve(program)));
+    }
+
+    private static void install(List<String> missing, Progress progress) {
         if (missing.isEmpty()) {
             return;
         }
@@ -90,8 +102,7 @@ public final class NodeRequirements {
 
     private static List<String> missingPackages() {
         List<String> missing = new ArrayList<>(PACKAGES.entrySet().stream()
-                .filter(entry -> PROGRAM_FOLDERS.stream()
-                        .noneMatch(folder -> Files.isExecutable(folder.resolve(entry.getKey()))))
+                .filter(entry -> !isInstalled(entry.getKey()))
                 .map(Map.Entry::getValue)
                 .distinct()
                 .toList());

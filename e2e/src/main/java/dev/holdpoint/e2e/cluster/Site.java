@@ -86,6 +86,11 @@ record Site(int number, boolean onOwnAddress) {
         return "10.96." + number + ".0/24";
     }
 
+    /** For kube-router, which exempts the service range from all policies; the real range contains the node's address. */
+    String unusedServiceRange() {
+        return "10.96." + number + ".255/32";
+    }
+
     String podRange() {
         return "10.244." + number + ".0/24";
     }
