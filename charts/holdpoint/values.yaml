@@ -125,6 +125,8 @@ runs:
   sidecarResources: {}
   # Further NetworkPolicy egress rules for plan and apply runs, such as port 22 for Git over SSH. `holdpoint init` adds DNS and the forge's port.
   egress: []
+# A PodDisruptionBudget that makes a node drain wait for a running apply.
+disruptionBudget: true
 # The admission policies name the next three values.
 proxy:
   # http://HOST:PORT, without credentials. Used for Git over HTTPS, the forge, downloads, the engine and its providers.

@@ -7,5 +7,6 @@ resources:
 - rbac.yaml
 - leader-election.yaml
 - quotas.yaml
+- disruption-budget.yaml
 - network.yaml
 - deployments.yaml

@@ -105,7 +105,7 @@ public final class Release {
             texts.add(PolicyText.yaml(values, Profile.API));
         }
         // Service accounts and what each may do, quotas and network rules.
-        Stream.of("accounts", "rbac", "leader-election", "quotas", "network")
+        Stream.of("accounts", "rbac", "leader-election", "quotas", "disruption-budget", "network")
                 .map(file -> read(root.resolve("manifests/base/" + file + ".yaml")))
                 .forEach(texts::add);
         Stream.of(stacks).map(this::stackText).forEach(texts::add);

@@ -32,8 +32,12 @@ class InstalledObjectsTest {
 
     /** Kinds that one person may delete, and why nothing is lost with them. */
     private static final Map<String, String> HARMLESS = Map.of(
-            "ValidatingAdmissionPolicy", FINALIZER,
-            "ValidatingAdmissionPolicyBinding", FINALIZER);
+            "ValidatingAdmissionPolicy",
+            FINALIZER,
+            "ValidatingAdmissionPolicyBinding",
+            FINALIZER,
+            "PodDisruptionBudget",
+            "an evicted apply still finishes within its grace period");
 
     @Test
     void nothing_that_was_installed_is_deleted_by_one_person(TestCluster test) throws IOException {

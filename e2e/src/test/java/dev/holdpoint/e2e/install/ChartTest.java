@@ -41,6 +41,9 @@ class ChartTest {
     /** In the static profile the API server has the rules from its own files. */
     private static final String UNLESS_STATIC = "{{- if ne .Values.profile \"static\" }}\n" + HEADER;
 
+    /** Values that an earlier release saved lack the key. */
+    private static final String WITH_BUDGET = "{{- if ne (toString .Values.disruptionBudget) \"false\" }}\n" + HEADER;
+
     private static final String ACTION =
             "{{ if eq (.Values.hardening | default \"Enforce\") \"Audit\" }}Warn{{ else }}Deny{{ end }}";
 
@@ -114,7 +117,10 @@ class ChartTest {
                     // The binding that depends on the mode is the file's last.
                     text = text.replaceFirst("(?s)^(.*- )Deny\n", "$1" + ACTION + "\n");
                 }
-                files.put("templates/" + file.getFileName(), rule ? UNLESS_STATIC + text + END : HEADER + text);
+                String condition = rule ? UNLESS_STATIC : file.endsWith("disruption-budget.yaml") ? WITH_BUDGET : "";
+                files.put(
+                        "templates/" + file.getFileName(),
+                        condition.isEmpty() ? HEADER + text : condition + text + END);
             }
         }
         for (String role : List.of("operator", "attestor")) {
@@ -237,6 +243,14 @@ $1{{- end }}
                 .containsAllEntriesOf(objects(withoutPodValues(
                         PolicyText.yaml(PolicyValues.PLACEHOLDERS.with(Hardening.Audit), Profile.API))));
         assertThat(Hardening.of(List.copyOf(charted.values()))).isEqualTo(Hardening.Audit);
+    }
+
+    @Test
+    void the_disruption_budget_can_be_left_out() throws IOException {
+        Map<String, JsonNode> expected = charted(Profile.API);
+        assertThat(expected.remove("PodDisruptionBudget holdpoint-runs-apply/holdpoint-applies"))
+                .isNotNull();
+        assertThat(charted(Profile.API, "{\"disruptionBudget\": false}")).isEqualTo(expected);
     }
 
     private static Command.Result lint(String values) {

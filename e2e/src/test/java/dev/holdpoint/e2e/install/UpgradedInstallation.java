@@ -133,6 +133,7 @@ public final class UpgradedInstallation {
 
     /** Types the commands of docs/install/install.md. */
     public void upgrade() {
+        admin.applyKustomization(site.root().resolve("manifests/installer"));
         Terminal terminal = Terminal.in(folder, cluster.kubectl(), helm);
         terminal.type(admin.kubeconfig(), "cp -R '%1$s/charts' '%1$s/manifests' .".formatted(site.root()));
         terminal.type(

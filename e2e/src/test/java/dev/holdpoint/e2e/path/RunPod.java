@@ -9,6 +9,7 @@ import dev.holdpoint.ports.RunLabels;
 import dev.holdpoint.ports.RunPaths;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,9 +117,22 @@ final class RunPod {
         return Crash.processes(pod);
     }
 
-    /** As a node that drains asks for it; 0 when the pod is gone already. */
+    /** As a drain does once an administrator has lifted the disruption budget; 0 when the pod is gone already. */
     int evict() {
-        return Boolean.TRUE.equals(place.admin().pods().resource(pod).evict()) ? 1 : 0;
+        var budget = place.admin()
+                .policy()
+                .v1()
+                .podDisruptionBudget()
+                .inNamespace("holdpoint-runs-apply")
+                .withName("holdpoint-applies");
+        PodDisruptionBudget installed = budget.get();
+        budget.delete();
+        try {
+            return Boolean.TRUE.equals(place.admin().pods().resource(pod).evict()) ? 1 : 0;
+        } finally {
+            installed.getMetadata().setResourceVersion(null);
+            place.admin().resource(installed).create();
+        }
     }
 
     private static int kill(List<ProcessHandle> victims) {

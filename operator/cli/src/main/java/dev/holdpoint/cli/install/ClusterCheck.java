@@ -24,6 +24,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks a cluster before {@code install} changes anything in it. */
 final class ClusterCheck {
@@ -83,7 +84,9 @@ final class ClusterCheck {
     }
 
     private void permissions(String user) {
-        List<String> missing = CREATED.stream()
+        Stream<List<String>> budget = Stream.of(List.of("policy", "poddisruptionbudgets"))
+                .filter(kind -> values.tree().path("disruptionBudget").asBoolean(true));
+        List<String> missing = Stream.concat(CREATED.stream(), budget)
                 .filter(kind -> !mayCreate(kind.getFirst(), kind.getLast()))
                 .map(List::getLast)
                 .toList();
@@ -91,7 +94,7 @@ final class ClusterCheck {
             throw new UserError(
                     Exit.STALLED,
                     user + " may not create " + String.join(", ", missing)
-                            + "; install as a cluster administrator, or as a dedicated installer (docs/install/install.md)");
+                            + "; install as a cluster administrator, or have one apply this release's manifests/installer (docs/install/install.md)");
         }
     }
 
