@@ -25,6 +25,7 @@ class NetworkPolicyJourneyTest extends FirstPullRequestTest {
             cluster.enforceNetworkPolicies();
             journey.run(cluster);
             runsReachOnlyWhatThePoliciesAllow(cluster);
+            doctorSeesTheEnforcement();
         });
         assertThat(Command.of("iptables-save", "-t", "filter").run()
                         + Command.of("ipset", "list", "-name").run())
@@ -58,6 +59,13 @@ class NetworkPolicyJourneyTest extends FirstPullRequestTest {
         assertThat(connects(plan, operator.address(), PROBES))
                 .as("a plan, to the operator's probes")
                 .isFalse();
+    }
+
+    private void doctorSeesTheEnforcement() {
+        String stack = admin.run("get", "infrastructurechanges", "-A", "-o", "jsonpath={.items[0].status.stack}")
+                .strip();
+        assertThat(ada.type("holdpoint doctor --stack " + stack))
+                .contains("ok   forge:", "ok   NetworkPolicies are enforced");
     }
 
     private RunningPod running(String namespace, String label) {
