@@ -124,13 +124,15 @@ final class Kubelet {
                 resolvConf: "%s"
                 serializeImagePulls: false
                 """.formatted(
-                containerdSocket,
-                site.nodeAddress(),
-                authority.certificateFile(),
-                serving.certificate(),
-                serving.key(),
-                site.cgroup(),
-                state.resolve("pod-logs"),
-                TextFile.write(state.resolve("resolv.conf"), "# No DNS in this cluster: URLs name IP addresses.\n"));
+                        containerdSocket,
+                        site.nodeAddress(),
+                        authority.certificateFile(),
+                        serving.certificate(),
+                        serving.key(),
+                        site.cgroup(),
+                        state.resolve("pod-logs"),
+                        TextFile.write(
+                                state.resolve("resolv.conf"),
+                                "# No DNS in this cluster. Without a nameserver, pods would get this machine's.\nnameserver 127.0.0.1\n"));
     }
 }

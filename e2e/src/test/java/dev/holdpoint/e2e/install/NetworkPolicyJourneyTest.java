@@ -61,10 +61,11 @@ class NetworkPolicyJourneyTest extends FirstPullRequestTest {
                 .isFalse();
     }
 
+    /** Only its network tests count here: the local registry lacks some providers that the stack may use. */
     private void doctorSeesTheEnforcement() {
         String stack = admin.run("get", "infrastructurechanges", "-A", "-o", "jsonpath={.items[0].status.stack}")
                 .strip();
-        assertThat(ada.type("holdpoint doctor --stack " + stack))
+        assertThat(ada.attempt("holdpoint doctor --stack " + stack).output())
                 .contains("ok   forge:", "ok   NetworkPolicies are enforced");
     }
 
