@@ -185,12 +185,13 @@ final class ApplyHandler implements RunHandler {
             return Reply.done();
         }
         progress.stop();
+        boolean started = Files.exists(mark("said-go"));
+        // The state goes before the log. The outcome gives the lock back, and with it the right to store either.
+        Optional<ApplyJudgement.LeftBehind> kept = started ? errored.keep(endpoint, wasUnsaved()) : Optional.empty();
         finishLog.run();
         Reply reply;
-        if (Files.exists(mark("said-go"))) {
-            // The outcome gives the lock back, and with it the right to store what the engine left behind.
-            reply = errored.keep(endpoint, wasUnsaved())
-                    .map(left -> finish(judge(ended, left), progress.last()))
+        if (started) {
+            reply = kept.map(left -> finish(judge(ended, left), progress.last()))
                     .orElseGet(() -> Reply.wait("nobody took the state that the engine left behind"));
         } else if (mayHoldTheLock()) {
             reply = finish(new ApplyOutcome.NothingDone(ended.text()));

@@ -10,6 +10,7 @@ import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.runs.PlanLogAllowance;
 import dev.holdpoint.reconcile.runs.PlanLogRunApi;
 import java.time.Duration;
 import java.util.Map;
@@ -43,6 +44,8 @@ public final class OperatorCommand extends RoleCommand {
         RunApi desk = new PlanLogRunApi(
                 ReaderRunApi.of(controller.desk(), parts, credentials),
                 adapters.logs(),
+                new PlanLogAllowance(
+                        Installation.stateStore(System.getenv()), parts.ports().steady()),
                 controller.reconciler().changes()::byUid);
         return new Working(
                 Map.of("changes", controller.reconciler(), "pull-requests", controller.pullRequests()),

@@ -15,9 +15,11 @@ import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.KubeRunLogs;
 import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunLogs;
+import dev.holdpoint.reconcile.runs.PlanLogAllowance;
 import dev.holdpoint.reconcile.runs.PlanLogRunApi;
 import dev.holdpoint.testing.KubeServer;
 import dev.holdpoint.testing.MemoryRunApi;
@@ -25,6 +27,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -146,7 +149,11 @@ final class LogsCommandTest {
     }
 
     private RunApi operator(RunLogs store) {
-        return new PlanLogRunApi(new MemoryRunApi(pod -> Optional.empty()), store, uid -> Optional.of(change));
+        return new PlanLogRunApi(
+                new MemoryRunApi(pod -> Optional.empty()),
+                store,
+                new PlanLogAllowance(Installation.USUAL_CUSTODY, InstantSource.system()),
+                uid -> Optional.of(change));
     }
 
     private RunApi.Receipt plan(RunApi operator, String job, int round, int part, String text) {

@@ -12,10 +12,16 @@ import java.util.function.Function;
 public final class PlanLogRunApi implements RunApi {
     private final RunApi desk;
     private final RunLogs logs;
+    private final PlanLogAllowance allowance;
     private final Function<String, Optional<InfrastructureChange>> changeByUid;
     private final BoundedCache<RunLogs.LogId> byJob = new BoundedCache<>();
 
-    public PlanLogRunApi(RunApi desk, RunLogs logs, Function<String, Optional<InfrastructureChange>> changeByUid) {
+    public PlanLogRunApi(
+            RunApi desk,
+            RunLogs logs,
+            PlanLogAllowance allowance,
+            Function<String, Optional<InfrastructureChange>> changeByUid) {
+        this.allowance = allowance;
         this.desk = desk;
         this.logs = logs;
         this.changeByUid = changeByUid;
@@ -35,7 +41,7 @@ public final class PlanLogRunApi implements RunApi {
                 && logs.isEnabled()
                 && byJob.get(pod.job())
                         .or(() -> begin(pod))
-                        .map(log -> logs.store(log, part, text))
+                        .map(log -> allowance.take(text) && logs.store(log, part, text))
                         .orElse(false);
         return stored ? Receipt.STORED : Receipt.UNWANTED;
     }

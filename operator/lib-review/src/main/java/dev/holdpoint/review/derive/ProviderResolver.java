@@ -168,8 +168,11 @@ public final class ProviderResolver {
         try {
             return cache.fetch(stack.providerDownloads, address, version);
         } catch (Stalled refusal) {
+            Optional<String> selected =
+                    StackLock.committed(reviewed.get(), address).map(CommittedLock.Entry::address);
             List<String> trusted = reviewed.get().stream()
-                    .filter(it -> StackLock.source(it.address()).equals(StackLock.source(address))
+                    // A lock file may have the same provider under another registry's name, which no plan used.
+                    .filter(it -> selected.equals(Optional.of(it.address()))
                             && it.version().equals(version))
                     .flatMap(it -> it.hashes().stream())
                     .toList();
