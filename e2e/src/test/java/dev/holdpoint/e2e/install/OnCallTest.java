@@ -67,6 +67,9 @@ class OnCallTest extends OnEmptyCluster {
                     "rosterPin: \"?([0-9a-f]{64})", Files.readString(ada.home().resolve("holdpoint/values.yaml")));
             assertThat(ada.type("git fetch -q && holdpoint verify --root " + root))
                     .contains("SOUND");
+            assertThat(ada.type("holdpoint status " + pull)).contains("Time: prepare");
+            assertThat(ada.type("holdpoint logs " + pull)).contains("time_sleep.second");
+            assertThat(ada.type("holdpoint doctor --stack live-dev")).contains("DNS");
         });
     }
 
@@ -86,7 +89,8 @@ class OnCallTest extends OnEmptyCluster {
         assertThat(admin.attempt("delete", "pod", "--all", "-n", "holdpoint-runs-apply", "--wait=false")
                         .output())
                 .contains("/holdpoint stop");
-        comment("reader", pull, "/holdpoint stop");
+        // Like an agent's, this account belongs to no person on the roster.
+        gitea.admin().post(REPOSITORY + "/issues/" + pull + "/comments", Map.of("body", "/holdpoint stop"));
         ada.type("ssh-keygen -q -t ed25519 -N '' -f ~/agent-key");
         assertThat(ada.attempt("holdpoint pause --as ada --key ~/agent-key").output())
                 .contains("not on the roster");
