@@ -1,5 +1,6 @@
 package dev.holdpoint.controller.check;
 
+import dev.holdpoint.api.CheckOutcome;
 import dev.holdpoint.api.CheckResult;
 import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.api.StackSpec;
@@ -8,6 +9,7 @@ import dev.holdpoint.ports.StackCheck;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.review.derive.StackLock;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,20 +17,37 @@ import java.util.Objects;
 
 /** Asks each registry of a stack for one provider's versions. Runs never do that themselves: the provider cache downloads for them. */
 final class RegistryCheck {
+    private static final int MAX_ASKED = 5;
+
     private RegistryCheck() {}
 
     static List<CheckResult> of(StackSpec stack, ProviderCache cache) {
-        Map<String, String> byHost = new LinkedHashMap<>();
+        Map<String, List<String>> byHost = new LinkedHashMap<>();
         Objects.requireNonNullElse(stack.providers, List.<ProviderSpec>of()).stream()
                 .filter(provider -> StackLock.downloaded(stack, provider.source).isPresent())
                 .map(provider -> StackLock.address(stack.engine.name, provider.source))
-                .forEach(address -> byHost.putIfAbsent(address.substring(0, address.indexOf('/')), address));
+                .forEach(address -> byHost.computeIfAbsent(
+                                address.substring(0, address.indexOf('/')), any -> new ArrayList<>())
+                        .add(address));
         return byHost.isEmpty()
                 ? List.of(
                         StackCheck.passed("registry: none is needed, because the stack lists no provider to download"))
                 : byHost.values().stream()
-                        .map(address -> ask(stack, cache, address))
+                        .map(addresses -> askAny(stack, cache, addresses))
                         .toList();
+    }
+
+    /** A stack may list providers that it does not use, and a private registry need not have those. */
+    private static CheckResult askAny(StackSpec stack, ProviderCache cache, List<String> addresses) {
+        List<CheckResult> failures = new ArrayList<>();
+        for (String address : addresses.subList(0, Math.min(MAX_ASKED, addresses.size()))) {
+            CheckResult result = ask(stack, cache, address);
+            if (result.outcome == CheckOutcome.Passed) {
+                return result;
+            }
+            failures.add(result);
+        }
+        return failures.getFirst();
     }
 
     private static CheckResult ask(StackSpec stack, ProviderCache cache, String address) {
