@@ -58,7 +58,7 @@ class OnCallTest extends OnEmptyCluster {
         onEmptyCluster(DEV, cluster -> {
             Cache cache = Cache.ofThisMachine();
             new LocalRegistry(cache, new Progress(System.err, cache)).with(new CondaProvider("time", "0.14.0"));
-            install(cluster);
+            installForThree(cluster);
             String pull = anAgentCannotStopItsApplyAndAPersonCan();
             theRestWaitsForTheEndOfAPause(pull);
             aLostPodIsShownAndItsCommandsLeadToTheNextApply(cluster);
@@ -71,15 +71,6 @@ class OnCallTest extends OnEmptyCluster {
             assertThat(ada.type("holdpoint logs " + pull)).contains("time_sleep.second");
             assertThat(ada.type("holdpoint doctor --stack live-dev")).contains("DNS");
         });
-    }
-
-    private void install(NativeCluster cluster) {
-        ada.type("ssh-keygen -q -t ed25519 -N '' -f ~/ben");
-        ada.type("holdpoint init ~/holdpoint --me ada --approver ada --approver ben=$HOME/ben.pub --approver cleo"
-                + " --token-file ~/bot-token --reader-token-file ~/read-token" + initFlags(cluster));
-        ada.type("holdpoint settings sign -f ~/holdpoint --key ~/ben");
-        ada.type("holdpoint install ~/holdpoint");
-        ada.type("holdpoint agent kubeconfig agent --out ~/agent.kubeconfig");
     }
 
     private String anAgentCannotStopItsApplyAndAPersonCan() throws IOException {

@@ -75,6 +75,16 @@ abstract class OnEmptyCluster {
                 + LocalRegistry.url(cluster) + " --provider-ca-file " + ada.authority() + " --set pullPolicy=Never";
     }
 
+    /** Ada and Ben sign the settings, Cleo only reviews, and the agent gets its kubeconfig. */
+    void installForThree(NativeCluster cluster) {
+        ada.type("ssh-keygen -q -t ed25519 -N '' -f ~/ben");
+        ada.type("holdpoint init ~/holdpoint --me ada --approver ada --approver ben=$HOME/ben.pub --approver cleo"
+                + " --token-file ~/bot-token --reader-token-file ~/read-token" + initFlags(cluster));
+        ada.type("holdpoint settings sign -f ~/holdpoint --key ~/ben");
+        ada.type("holdpoint install ~/holdpoint");
+        ada.type("holdpoint agent kubeconfig agent --out ~/agent.kubeconfig");
+    }
+
     private ClusterInstallation surroundings() {
         return new ClusterInstallation() {
             @Override

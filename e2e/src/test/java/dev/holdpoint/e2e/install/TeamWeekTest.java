@@ -2,7 +2,6 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.NativeCluster;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.forge.GiteaUser;
@@ -43,7 +42,7 @@ class TeamWeekTest extends OnEmptyCluster {
         onEmptyCluster(DEV, cluster -> {
             String start = ada.type("git rev-parse HEAD").strip();
             protectMain();
-            install(cluster);
+            installForThree(cluster);
 
             String first = theAgentReadsTheReviewAndRevisesItsPullRequest();
             redCiHoldsTheApprovedChange(first);
@@ -104,15 +103,6 @@ class TeamWeekTest extends OnEmptyCluster {
                                 true,
                                 "default_merge_style",
                                 "squash"));
-    }
-
-    private void install(NativeCluster cluster) {
-        ada.type("ssh-keygen -q -t ed25519 -N '' -f ~/ben");
-        ada.type("holdpoint init ~/holdpoint --me ada --approver ada --approver ben=$HOME/ben.pub --approver cleo"
-                + " --token-file ~/bot-token --reader-token-file ~/read-token" + initFlags(cluster));
-        ada.type("holdpoint settings sign -f ~/holdpoint --key ~/ben");
-        ada.type("holdpoint install ~/holdpoint");
-        ada.type("holdpoint agent kubeconfig agent --out ~/agent.kubeconfig");
     }
 
     private String theAgentReadsTheReviewAndRevisesItsPullRequest() throws IOException {

@@ -49,7 +49,9 @@ class RetryingRunClientTest {
 
         assertThat(runClient(Duration.ofSeconds(1)).deliver(new Delivery.Failed("secret")))
                 .isTrue();
-        assertThat(log.toString(StandardCharsets.UTF_8)).contains(given.name()).doesNotContain("secret");
+        assertThat(log.toString(StandardCharsets.UTF_8))
+                .contains(PodLogText.of(given))
+                .doesNotContain("secret");
     }
 
     @Test

@@ -34,6 +34,11 @@ final class ApplyProgressText {
 
     /** Empty before an apply; otherwise starts with an empty line. */
     static String of(InfrastructureChange change) {
+        return of(change, false);
+    }
+
+    /** @param retryNoted whether the comment's note names the command that plans again */
+    static String of(InfrastructureChange change, boolean retryNoted) {
         ChangeStatus status = change.getStatus();
         String progress = status.progress == null
                 ? ""
@@ -45,7 +50,7 @@ final class ApplyProgressText {
             return progress + "\nTo interrupt the apply, an approver comments `/holdpoint stop`.\n";
         }
         boolean applyFailed = status.phase == Phase.Failed && status.order != null;
-        return progress + (applyFailed ? "\n" + nextStep(change) + "\n" : "");
+        return progress + (applyFailed ? "\n" + nextStep(change, retryNoted) + "\n" : "");
     }
 
     private static String progress(ProgressStatus progress, Phase phase, boolean lost) {
@@ -144,15 +149,17 @@ final class ApplyProgressText {
         };
     }
 
-    private static String nextStep(InfrastructureChange change) {
+    private static String nextStep(InfrastructureChange change, boolean retryNoted) {
         ChangeStatus status = change.getStatus();
         ChangeSource source = change.getSpec().source;
         boolean untracked = status.outcome != null
                 && (status.outcome.result == OutcomeResult.Unknown || status.outcome.orphans != null);
         boolean byComment = source.pullRequest != null || source.unapplied != null;
         String repair = untracked ? "First import or delete any resource that exists without being in the state. " : "";
-        String retry = (byComment ? "Comment `/holdpoint plan` to plan again" : "Open the change again to plan")
-                + " from the state as it is now. The new plan needs its own approval.";
+        String retry = retryNoted
+                ? "A new plan needs its own approval."
+                : (byComment ? "Comment `/holdpoint plan` to plan again" : "Open the change again to plan")
+                        + " from the state as it is now. The new plan needs its own approval.";
         String tainted = mayHaveTainted(status.progress)
                 ? " It replaces any resource that is tainted because its creation did not finish."
                 : "";

@@ -136,7 +136,7 @@ public final class PullRequestText {
     String progress(String note, boolean hasReview, String diff, int room) {
         String rest = ObstacleText.of(change).map(ObstacleText::markdown).orElse("")
                 + StagingText.of(change)
-                + ApplyProgressText.of(change)
+                + ApplyProgressText.of(change, note.contains("`/holdpoint plan`"))
                 + RecoveryPointText.of(status)
                 + (state.hasEnded() ? "" : PreviousRoundText.of(status))
                 + (note.isEmpty() ? "" : "\n" + note + "\n")

@@ -137,7 +137,7 @@ final class OutcomeReporter {
     /** What exists and stands in no state would be built a second time by whoever just goes on. */
     private static String next(int orphans) {
         return orphans == 0
-                ? "; open a new change to finish or revert it"
+                ? "; plan again to finish it, or revert the edits"
                 : "; " + (orphans == 1 ? "1 resource may exist" : orphans + " resources may exist")
                         + " outside the state" + (orphans > MAX_ORPHANS ? ", the first " + MAX_ORPHANS : "")
                         + " named in status.outcome.orphans: check whether they exist, and import or remove them before a"
