@@ -114,7 +114,9 @@ final class ControllerRole implements Role {
 
     /** The steps that end without a new phase. */
     private void timings(ChangeStatus status, ControllerObservation seen, Step step, Outcome outcome) {
-        if (step instanceof Step.StartPlan && outcome.trouble().isEmpty()) {
+        // The write after an early start is lost if the pull request's reconciler wrote first.
+        if ((step instanceof Step.StartPlan && outcome.trouble().isEmpty())
+                || !(seen.snapshot().plan() instanceof Run.NotStarted)) {
             ChangeStep.PREPARE.ended(status, clock.instant());
         }
         if (seen.snapshot().plan() instanceof Run.Delivered) {

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.ProviderSpec;
+import dev.holdpoint.cli.EgressRule;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
-import dev.holdpoint.cli.install.EgressRule;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Expr;

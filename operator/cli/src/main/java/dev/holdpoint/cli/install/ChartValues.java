@@ -2,6 +2,7 @@ package dev.holdpoint.cli.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.admission.policy.Hardening;
+import dev.holdpoint.cli.EgressRule;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Parsed;

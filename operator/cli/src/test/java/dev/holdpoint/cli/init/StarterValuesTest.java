@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.holdpoint.cli.install.EgressRule;
+import dev.holdpoint.cli.EgressRule;
 import dev.holdpoint.cli.install.Home;
 import dev.holdpoint.cli.settings.SettingsInput;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.holdpoint.cli.install;
+package dev.holdpoint.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -48,7 +48,7 @@ public record EgressRule(String host, int port, List<String> protocols) {
     }
 
     /** Whether one of these rules allows the port. Destinations are not compared, because a name's addresses are unknown here. */
-    boolean hasPortIn(JsonNode rules) {
+    public boolean hasPortIn(JsonNode rules) {
         return rules.valueStream()
                 .map(rule -> rule.path("ports"))
                 .anyMatch(ports -> ports.isEmpty() || ports.valueStream().anyMatch(this::isCoveredBy));
