@@ -51,17 +51,28 @@ final class OnCallOnClusterTest {
     @Test
     @OnlyInFull
     void the_installer_checks_a_stack_without_a_change(TestInstallation place) {
-        String report =
-                holdpoint(place.cluster().kubeconfig(Release.INSTALLER), "doctor", "--stack", TestInstallation.STACK);
+        // This cluster enforces no NetworkPolicy, which fails the check because its policy pins the release.
+        String report = holdpoint(
+                6, place.cluster().kubeconfig(Release.INSTALLER), "doctor", "--stack", TestInstallation.STACK);
 
         assertThat(report)
-                .contains("DNS: the resolver", "ok   forge:", "ok   registry:", "cloud:", "NetworkPolicies are");
+                .contains(
+                        "DNS: the resolver",
+                        "ok   forge:",
+                        "ok   registry:",
+                        "cloud:",
+                        "NetworkPolicies are not enforced",
+                        "Nothing is broken");
         assertThat(place.admin().batch().v1().jobs().inAnyNamespace().list().getItems())
                 .noneMatch(job ->
                         "doctor/shop".equals(job.getMetadata().getAnnotations().get(RunLabels.CHANGE)));
     }
 
     private static String holdpoint(Path kubeconfig, String... words) {
+        return holdpoint(0, kubeconfig, words);
+    }
+
+    private static String holdpoint(int exit, Path kubeconfig, String... words) {
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
@@ -70,7 +81,7 @@ final class OnCallOnClusterTest {
         line.addAll(List.of(words));
         line.addAll(List.of("--kubeconfig", kubeconfig.toString()));
         Command.Result result = Command.of(line).within(Duration.ofMinutes(8)).attempt();
-        assertThat(result.ok()).as(result.output()).isTrue();
+        assertThat(result.exit()).as(result.output()).isEqualTo(exit);
         return result.output();
     }
 }
