@@ -2,6 +2,7 @@ package dev.holdpoint.attestor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserSession;
@@ -102,6 +103,25 @@ class StopAndPauseTest {
         assertThat(history().stops(ShopWorld.UID))
                 .extracting(Intervention::words)
                 .containsExactly("ben stopped the apply (wrong region)", "ada killed the engine");
+        assertThat(verify().text()).contains("SOUND");
+    }
+
+    @Test
+    void an_apply_is_stopped_while_its_stack_has_an_unsigned_edit() {
+        ApplyGate gate = applying();
+        InfrastructureStack edited = world.ports().settings().stack(Shop.STACK).orElseThrow();
+        edited.getSpec().path = "elsewhere";
+        world.kube.client().resource(edited).update();
+        shop.attest();
+        assertThat(shop.change().getStatus().message).contains("is not in force");
+
+        stop("ada");
+        shop.attest();
+
+        assertThat(gate.stopRequest()).isEqualTo(StopRequest.INTERRUPT);
+        assertThat(gate.finish(new ApplyOutcome.PartlyDone("exit code 1", 0, 0, List.of())))
+                .isTrue();
+        assertThat(shop.state().lock()).isEmpty();
         assertThat(verify().text()).contains("SOUND");
     }
 

@@ -86,7 +86,7 @@ final class AttestObserver {
                     EXPIRED ->
                 switch (contextLoader.of(change)) {
                     case ChangeContextLoader.Found.Missing(var why, var next) ->
-                        nothing(change, stage, new SettingsStanding.NotInForce(why, next));
+                        withoutSettings(change, stage, new SettingsStanding.NotInForce(why, next));
                     case ChangeContextLoader.Found.Set(var context) -> seen(context, stage);
                 };
         };
@@ -103,10 +103,15 @@ final class AttestObserver {
         return facts.withoutPlan(change, Optional.empty());
     }
 
-    private static AttestorObservation nothing(
+    /** A running apply can still be stopped. */
+    private AttestorObservation withoutSettings(
             InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
         AttestFacts facts = new AttestFacts(stage, round(change), settings);
-        return facts.withoutPlan(change, Optional.empty());
+        Optional<ChangeContext> recorded = stage == FlowPhase.APPROVED || stage == FlowPhase.APPLYING
+                ? contextLoader.forStop(change)
+                : Optional.empty();
+        recorded.ifPresent(context -> facts.stop = parts.stops().view(context, facts.round));
+        return facts.withoutPlan(change, recorded);
     }
 
     private static int round(InfrastructureChange change) {

@@ -11,6 +11,7 @@ import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.SettingsHistory;
 import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.review.derive.Calendars;
@@ -129,6 +130,17 @@ public final class SettingsVerifier {
         }
         return new Finding.InForce<>(
                 new SettingsInForce(stack.get(), repository.get(), policies, guards, roster, digest(all, roster)));
+    }
+
+    /** A stack's settings as the ledger last recorded them, whatever the cluster has now. Its repository must be unchanged. */
+    public static Finding<SettingsInForce> lastRecorded(
+            String stackName, ChangeRepository repository, History history) {
+        return RosterHistory.last(history.proven())
+                .flatMap(roster -> StackDocuments.recorded(history.proven(), stackName)
+                        .flatMap(documents -> documents.settings(repository, roster)))
+                .<Finding<SettingsInForce>>map(Finding.InForce::new)
+                .orElseGet(() -> new Finding.Missing<>(
+                        "the ledger has no settings of " + stackName + " with " + name(repository) + " as it is now"));
     }
 
     /** Whether one document other than a roster is in force. */

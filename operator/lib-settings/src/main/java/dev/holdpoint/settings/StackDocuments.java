@@ -1,17 +1,24 @@
 package dev.holdpoint.settings;
 
+import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GuardSpec;
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.RecoveryPointsSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.review.derive.MinimumQuorum;
+import dev.holdpoint.review.derive.SettingsInForce;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +100,34 @@ public record StackDocuments(
         all.addAll(policies);
         all.addAll(guards);
         return SettingsDigest.of(all, solo);
+    }
+
+    /**
+     * These documents as settings; empty if one cannot be read, or the stack has another repository.
+     *
+     * @param stored the cluster's object for the recorded repository
+     */
+    Optional<SettingsInForce> settings(ChangeRepository stored, Roster roster) {
+        CanonicalSettings texts = new CanonicalSettings();
+        List<ChangePolicy> itsPolicies = policies.stream()
+                .flatMap(it -> object(new ChangePolicy(), it, texts.policy(it)).stream())
+                .toList();
+        List<DeletionGuard> itsGuards = guards.stream()
+                .flatMap(it -> object(new DeletionGuard(), it, texts.guard(it)).stream())
+                .toList();
+        return object(new InfrastructureStack(), stack, texts.stack(stack))
+                .filter(any -> itsPolicies.size() == policies.size() && itsGuards.size() == guards.size())
+                .filter(any -> SignaturePolicy.sameText(texts.document(stored), repository))
+                .map(it -> new SettingsInForce(it, stored, itsPolicies, itsGuards, roster, digest()));
+    }
+
+    private static <S, T extends CustomResource<S, ?>> Optional<T> object(
+            T empty, SettingsDocument document, Parsed<S> spec) {
+        return spec.ok().map(it -> {
+            empty.getMetadata().setName(document.id().name());
+            empty.setSpec(it);
+            return empty;
+        });
     }
 
     /** Whether the signed stack lets forge reviews count. */

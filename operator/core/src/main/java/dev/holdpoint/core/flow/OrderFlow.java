@@ -12,7 +12,7 @@ final class OrderFlow {
 
     static FlowDecision<AttestStep> approved(AttestSnapshot seen) {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return waits("approved, but its progress cannot be read: " + not.why(), Actor.PLATFORM);
+            return orStop(seen, waits("approved, but its progress cannot be read: " + not.why(), Actor.PLATFORM));
         }
         if (seen.order().isEmpty()) {
             return decision(
@@ -208,7 +208,7 @@ final class OrderFlow {
 
     static FlowDecision<AttestStep> applying(AttestSnapshot seen) {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return waits("applying, but its progress cannot be read: " + not.why(), Actor.PLATFORM);
+            return orStop(seen, waits("applying, but its progress cannot be read: " + not.why(), Actor.PLATFORM));
         }
         return orStop(seen, underLock(seen));
     }

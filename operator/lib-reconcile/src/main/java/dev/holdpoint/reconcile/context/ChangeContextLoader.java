@@ -48,16 +48,23 @@ public final class ChangeContextLoader {
 
     /** Reads all that a pass over this change needs, or says what keeps it from that. */
     public Found of(InfrastructureChange change) {
-        return load(change, EnumSet.of(Phase.Open, Phase.Planning));
+        return load(change, EnumSet.of(Phase.Open, Phase.Planning), false);
     }
 
     /** The same for a run that asks for its inputs. The first plan run asks while the change's branch is being pushed. */
     public Found forRun(InfrastructureChange change) {
-        return load(change, EnumSet.of(Phase.Pending, Phase.Open, Phase.Planning));
+        return load(change, EnumSet.of(Phase.Pending, Phase.Open, Phase.Planning), false);
+    }
+
+    /** Only for stopping an apply while the stack's settings are not in force: with those that the ledger recorded last. */
+    public Optional<ChangeContext> forStop(InfrastructureChange change) {
+        return load(change, EnumSet.noneOf(Phase.class), true) instanceof Found.Set(var context)
+                ? Optional.of(context)
+                : Optional.empty();
     }
 
     /** @param hurried the phases in which the last poll's refs are enough, because the next poll wakes the change if they have moved */
-    private Found load(InfrastructureChange change, EnumSet<Phase> hurried) {
+    private Found load(InfrastructureChange change, EnumSet<Phase> hurried, boolean lastRecorded) {
         String name = change.getSpec().stacks.getFirst();
         Optional<InfrastructureStack> stack = ports.settings().stack(name);
         if (stack.isEmpty()) {
@@ -75,8 +82,9 @@ public final class ChangeContextLoader {
         LedgerReader ledger = ports.ledgers().apply(spec.get());
         Refs refs = refs(change, repository, hurried);
         History history = ledger.read(refs, state.flatMap(LedgerHeads::of));
-        SettingsVerifier.Finding<SettingsInForce> finding =
-                ports.settingsVerifier().settings(name, history::settings);
+        SettingsVerifier.Finding<SettingsInForce> finding = lastRecorded
+                ? SettingsVerifier.lastRecorded(name, spec.get(), history)
+                : ports.settingsVerifier().settings(name, history::settings);
         return switch (finding) {
             case SettingsVerifier.Finding.Missing<SettingsInForce>(var why) -> new Found.Missing(why);
             case SettingsVerifier.Finding.InForce<SettingsInForce> signed
