@@ -10,6 +10,7 @@ import dev.holdpoint.api.FeedbackStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
@@ -174,6 +175,36 @@ final class McpServerTest {
         assertThat(stored(second).getSpec().withdrawal.reason).isEqualTo("Not now.");
         assertThat(error("revise_change", Map.of("change", second, "directory", "shop")))
                 .contains("cannot be revised");
+    }
+
+    @Test
+    void a_failed_change_is_superseded_only_until_its_pull_request_is_merged() throws IOException {
+        install();
+        Files.writeString(folder.resolve("infra/shop/main.tf"), "locals {\n  size = 2\n}\n");
+        InfrastructureChange first = failed(proposed(), PullRequestState.Open);
+        InfrastructureChange second = failed(proposed(), PullRequestState.Merged);
+
+        assertThat(second.getSpec().supersedes).isEqualTo(first.getMetadata().getName());
+        assertThat(proposed().getSpec().supersedes).isNull();
+    }
+
+    private InfrastructureChange proposed() {
+        Cli proposed = Cli.run(
+                new ProposeCommand(),
+                "--title",
+                "A",
+                "-C",
+                folder.resolve("infra").toString(),
+                "--kubeconfig",
+                folder.resolve("kubeconfig").toString());
+        return stored(proposed.output().replaceFirst("(?s).*?Change: (\\S+) .*", "$1"));
+    }
+
+    private InfrastructureChange failed(InfrastructureChange change, PullRequestState state) {
+        change.getStatus().phase = Phase.Failed;
+        change.getStatus().pullRequest = new PullRequestStatus();
+        change.getStatus().pullRequest.state = state;
+        return cluster.client().resource(change).updateStatus();
     }
 
     @Test

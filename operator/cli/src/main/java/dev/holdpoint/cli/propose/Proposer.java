@@ -5,6 +5,7 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
@@ -76,7 +77,8 @@ public final class Proposer {
         if (!isRevisable(earlier)) {
             throw new UserError(
                     Exit.BAD_INPUT,
-                    name + " is withdrawn, being applied or over, so it cannot be revised; propose a new change");
+                    name
+                            + " is withdrawn, being applied, merged or over, so it cannot be revised; propose a new change");
         }
         String stack = earlier.getSpec().stacks.getFirst();
         return Boolean.TRUE.equals(earlier.getSpec().source.reapply)
@@ -195,7 +197,11 @@ public final class Proposer {
     private static boolean isRevisable(InfrastructureChange change) {
         return change.getSpec().withdrawal == null
                 && switch (ChangeState.phase(change)) {
-                    case Pending, Open, Planning, AwaitingApproval, Approved, Refused, Rejected, Failed -> true;
+                    case Pending, Open, Planning, AwaitingApproval, Approved, Refused, Rejected -> true;
+                    // `/holdpoint plan` finishes a failed change in another one, and merges its pull request.
+                    case Failed ->
+                        change.getStatus().pullRequest == null
+                                || change.getStatus().pullRequest.state != PullRequestState.Merged;
                     case Applying, Applied, Withdrawn, Superseded, Expired -> false;
                 };
     }
