@@ -1,11 +1,10 @@
 package dev.holdpoint.controller.check;
 
-import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.CheckResult;
-import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.StackCheckStatus;
+import dev.holdpoint.controller.runs.UnstoredRuns;
 import dev.holdpoint.ports.ProviderCache;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.Sleeper;
@@ -27,8 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,11 +41,10 @@ public final class StackChecker implements Runnable {
 
     private final RoleDependencies parts;
     private final Ports ports;
-    private final Changes changes;
+    private final UnstoredRuns unstored;
     private final ProviderCache cache;
     private final String blocked;
     private final Sleeper sleeper;
-    private final Map<String, CheckRun> running = new ConcurrentHashMap<>();
 
     /** The last request by stack UID, because the informer may not show the answer yet. */
     private final Map<String, String> answered = new HashMap<>();
@@ -57,7 +53,7 @@ public final class StackChecker implements Runnable {
     public StackChecker(RoleDependencies parts, Changes changes, ProviderCache cache, String blocked, Sleeper sleeper) {
         this.parts = parts;
         this.ports = parts.ports();
-        this.changes = changes;
+        this.unstored = new UnstoredRuns(ports, changes, "doctor");
         this.cache = cache;
         this.blocked = blocked;
         this.sleeper = sleeper;
@@ -95,14 +91,8 @@ public final class StackChecker implements Runnable {
     }
 
     private List<CheckResult> check(String stack) throws InterruptedException {
-        InfrastructureChange unstored = new InfrastructureChange();
-        unstored.getMetadata().setNamespace("doctor");
-        unstored.getMetadata().setName(stack);
-        unstored.getMetadata().setUid(UUID.randomUUID().toString());
-        unstored.setSpec(new ChangeSpec());
-        unstored.getSpec().stacks = List.of(stack);
         try {
-            return switch (new ChangeContextLoader(ports).of(unstored)) {
+            return switch (unstored.load(stack)) {
                 case ChangeContextLoader.Found.Missing missing -> notChecked(missing.why());
                 case ChangeContextLoader.Found.Set(var context) -> check(context);
             };
@@ -123,8 +113,7 @@ public final class StackChecker implements Runnable {
 
     private List<CheckResult> check(ChangeContext context) throws InterruptedException {
         CheckRun run = new CheckRun(ports, context, blocked);
-        running.put(context.uid(), run);
-        changes.addUnstored(context.change());
+        unstored.begin(context, run);
         try {
             run.start();
             List<CheckResult> registries =
@@ -138,9 +127,7 @@ public final class StackChecker implements Runnable {
             all.addAll(registries);
             return all;
         } finally {
-            running.remove(context.uid());
-            changes.removeUnstored(context.uid());
-            ports.runs().discard(context.uid());
+            unstored.end(context);
         }
     }
 
@@ -173,20 +160,6 @@ public final class StackChecker implements Runnable {
 
     /** Serves the pods of checks, and passes all others on. */
     public RunApi before(RunApi others) {
-        return new RunApi() {
-            @Override
-            public Optional<Assignment> assignment(RunPod pod) {
-                return serving(pod).assignment(pod);
-            }
-
-            @Override
-            public Receipt deliver(RunPod pod, Delivery delivery) {
-                return serving(pod).deliver(pod, delivery);
-            }
-
-            private RunApi serving(RunPod pod) {
-                return Objects.<RunApi>requireNonNullElse(running.get(pod.changeUid()), others);
-            }
-        };
+        return unstored.before(others);
     }
 }

@@ -1,9 +1,8 @@
 package dev.holdpoint.controller.drift;
 
-import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.DriftReport;
-import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.controller.runs.UnstoredRuns;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -17,9 +16,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.housekeeping.Housekeeping;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -37,7 +34,7 @@ public final class DriftDetector {
 
     private final Ports ports;
     private final Lister lister;
-    private final Changes changes;
+    private final UnstoredRuns unstored;
     private final MemoryBudget memory;
     private final DriftQueue queue;
     private final DriftStatusWriter writer;
@@ -55,7 +52,7 @@ public final class DriftDetector {
     public DriftDetector(RoleDependencies parts, Changes changes, MemoryBudget memory) {
         this.ports = parts.ports();
         this.lister = parts.lister();
-        this.changes = changes;
+        this.unstored = new UnstoredRuns(ports, changes, "drift");
         this.memory = memory;
         this.queue = new DriftQueue(lister, changes, ports.clock(), ports.steady());
         this.writer = new DriftStatusWriter(parts.client(), ports.clock());
@@ -115,7 +112,7 @@ public final class DriftDetector {
                 return;
             }
             running = Optional.of(new DriftCheck(ports, context, inputs.get()));
-            changes.addUnstored(context.change());
+            unstored.begin(context, running.get());
             LOG.info("stack={} drift=checking commit={}", name, inputs.get().commit());
         } catch (RuntimeException e) {
             if (!(e instanceof Unavailable) || !queue.postpone(name)) {
@@ -126,13 +123,7 @@ public final class DriftDetector {
 
     /** @throws Unavailable also if the settings are not in force, as they are not for some seconds after each edit */
     private ChangeContext load(String stack) {
-        InfrastructureChange unstored = new InfrastructureChange();
-        unstored.getMetadata().setNamespace("drift");
-        unstored.getMetadata().setName(stack);
-        unstored.getMetadata().setUid(UUID.randomUUID().toString());
-        unstored.setSpec(new ChangeSpec());
-        unstored.getSpec().stacks = List.of(stack);
-        return switch (new ChangeContextLoader(ports).of(unstored)) {
+        return switch (unstored.load(stack)) {
             case ChangeContextLoader.Found.Missing missing -> throw new Unavailable(missing.why());
             case ChangeContextLoader.Found.Set(var context) -> context;
         };
@@ -190,32 +181,14 @@ public final class DriftDetector {
         queue.checked(stack.getMetadata().getName());
     }
 
-    /** If the Jobs cannot be removed now, they are orphans and are collected later. */
     private void end(DriftCheck check) {
         running = Optional.empty();
         queue.pause();
-        changes.removeUnstored(check.context().uid());
-        ports.runs().discard(check.context().uid());
+        unstored.end(check.context());
     }
 
     /** Serves the running check's pods, and passes all others on. */
     public RunApi before(RunApi others) {
-        return new RunApi() {
-            @Override
-            public Optional<Assignment> assignment(RunPod pod) {
-                return serving(pod).assignment(pod);
-            }
-
-            @Override
-            public Receipt deliver(RunPod pod, Delivery delivery) {
-                return serving(pod).deliver(pod, delivery);
-            }
-
-            private RunApi serving(RunPod pod) {
-                return running.filter(check -> check.context().uid().equals(pod.changeUid()))
-                        .<RunApi>map(check -> check)
-                        .orElse(others);
-            }
-        };
+        return unstored.before(others);
     }
 }
