@@ -10,12 +10,8 @@ import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.ports.Unavailable;
-import java.io.IOException;
+import dev.holdpoint.runner.ApplyMarks.Mark;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,10 +28,10 @@ import java.util.concurrent.TimeoutException;
  * outcome is written. A run that it cannot vouch for is left to the attestor, which waits until the pod is gone.
  */
 final class ApplyHandler implements RunHandler {
-    private static final String ASKED = "asked";
     private static final long LONG_POLL_SECONDS = 20;
 
     private final RunPaths paths;
+    private final ApplyMarks marks;
     private final ApplyGate gate;
     private final RetryingRunClient runClient;
     private final PrintStream log;
@@ -57,6 +53,7 @@ final class ApplyHandler implements RunHandler {
             Runnable finishLog) {
         this.finishLog = finishLog;
         this.paths = parts.paths();
+        this.marks = new ApplyMarks(paths);
         this.gate = gate;
         this.runClient = runClient;
         this.log = parts.log();
@@ -64,18 +61,13 @@ final class ApplyHandler implements RunHandler {
         this.errored = new ErroredState(files, assignment.stackPath(), gate, runClient, log);
         this.progress = new ProgressReporter(files, gate::report, log);
         this.firstProgress = parts.firstProgress();
-        this.again = wasOpened(paths);
+        this.again = marks.has(Mark.ASKED);
         if (again) {
             opening.complete(new ApplyGate.Opening.Stop("this pod's sidecar was restarted"));
         }
-        if (Files.exists(mark("said-go"))) {
+        if (marks.has(Mark.SAID_GO)) {
             progress.start(firstProgress);
         }
-    }
-
-    /** Whether the gate was asked in this pod, by this companion or by an earlier one. */
-    static boolean wasOpened(RunPaths paths) {
-        return Files.exists(paths.sidecar().resolve(ASKED));
     }
 
     /** The endpoint that serves this run's states. */
@@ -91,7 +83,7 @@ final class ApplyHandler implements RunHandler {
         boolean early =
                 files.report("apply").filter(r -> !r.started().isEmpty()).isPresent();
         if (early) {
-            leave(mark("began-early"), "");
+            marks.leave(Mark.BEGAN_EARLY, "");
         }
     }
 
@@ -107,14 +99,13 @@ final class ApplyHandler implements RunHandler {
     }
 
     private boolean takenUp() {
-        return gate.resume(Long.parseLong(read(mark(ASKED))));
+        return gate.resume(marks.firstSerial());
     }
 
     @Override
     public Reply rendered(WrapperResult ended) {
-        if (!leave(
-                mark(ASKED),
-                Long.toString(gate.state().map(ApplyHandler::serial).orElse(0L)))) {
+        if (!marks.leave(
+                Mark.ASKED, Long.toString(gate.state().map(ApplyHandler::serial).orElse(0L)))) {
             return Reply.done();
         }
         Thread.ofVirtual().start(() -> open(ended));
@@ -159,7 +150,7 @@ final class ApplyHandler implements RunHandler {
     }
 
     private Reply sayGo() {
-        if (!leave(mark("said-go"), "")) {
+        if (!marks.leave(Mark.SAID_GO, "")) {
             return Reply.no("go was said before");
         }
         progress.start(firstProgress);
@@ -185,7 +176,7 @@ final class ApplyHandler implements RunHandler {
             return Reply.done();
         }
         progress.stop();
-        boolean started = Files.exists(mark("said-go"));
+        boolean started = marks.has(Mark.SAID_GO);
         // The state goes before the log. The outcome gives the lock back, and with it the right to store either.
         Optional<ApplyJudgement.LeftBehind> kept = started ? errored.keep(endpoint, wasUnsaved()) : Optional.empty();
         finishLog.run();
@@ -210,7 +201,7 @@ final class ApplyHandler implements RunHandler {
 
     /** A companion killed while it opened the gate left no mark of what the gate did last: custody knows. */
     private boolean mayHoldTheLock() {
-        if (!wasOpened(paths)) {
+        if (!marks.has(Mark.ASKED)) {
             return false;
         }
         try {
@@ -235,28 +226,23 @@ final class ApplyHandler implements RunHandler {
         if (handedOver) {
             return;
         }
-        if (!again && wasOpened(paths)) {
+        if (!again && marks.has(Mark.ASKED)) {
             // what the gate is about to do, it does first
             decision(LONG_POLL_SECONDS);
         }
-        if (!Files.exists(mark("said-go")) && mayHoldTheLock()) {
+        if (!marks.has(Mark.SAID_GO) && mayHoldTheLock()) {
             finish(new ApplyOutcome.NothingDone("the pod ended before the engine was started"));
-        } else if (Files.exists(mark("said-go"))) {
+        } else if (marks.has(Mark.SAID_GO)) {
             errored.keep(endpoint, wasUnsaved());
             log.println("The engine's container ended without a result. The lock stays until this pod is gone.");
         }
     }
 
     private ApplyOutcome judge(WrapperResult ended, ApplyJudgement.LeftBehind left) {
-        long before = Long.parseLong(read(mark(ASKED)));
+        long before = marks.firstSerial();
         long after = endpoint.newest().map(ApplyHandler::serial).orElse(0L);
         ApplyJudgement.Seen seen = new ApplyJudgement.Seen(
-                before,
-                after,
-                endpoint.wasRead(),
-                Files.exists(mark("began-early")),
-                left,
-                files.managed(endpoint.newest()));
+                before, after, endpoint.wasRead(), marks.has(Mark.BEGAN_EARLY), left, files.managed(endpoint.newest()));
         return ApplyJudgement.judge(ended, files.report("apply"), seen);
     }
 
@@ -284,32 +270,5 @@ final class ApplyHandler implements RunHandler {
 
     private static long serial(byte[] state) {
         return StateHead.read(state).map(StateHead::serial).orElse(0L);
-    }
-
-    private Path mark(String name) {
-        return paths.sidecar().resolve(name);
-    }
-
-    /** Leaves a mark; false when it was there before. */
-    private static boolean leave(Path mark, String text) {
-        try {
-            Path unfinished = mark.resolveSibling(mark.getFileName() + ".new");
-            Files.writeString(unfinished, text);
-            Files.createLink(mark, unfinished);
-            Files.delete(unfinished);
-            return true;
-        } catch (FileAlreadyExistsException e) {
-            return false;
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the sidecar's own volume", e);
-        }
-    }
-
-    private static String read(Path mark) {
-        try {
-            return Files.readString(mark);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the sidecar's own volume", e);
-        }
     }
 }

@@ -145,7 +145,7 @@ public final class Sidecar implements AutoCloseable {
         RunConfig runConfig = RunConfig.read(own(BRIEF));
         parts.log().println("The sidecar was restarted, and resumes the " + kind.word() + " run.");
         if (runConfig.stop().isEmpty()) {
-            boolean opened = kind == RunKind.APPLY && ApplyHandler.wasOpened(parts.paths());
+            boolean opened = kind == RunKind.APPLY && new ApplyMarks(parts.paths()).has(ApplyMarks.Mark.ASKED);
             listen(opened ? whatIsLeft(runConfig) : fetched(), runConfig);
         }
         // It may have ended between its own copy and the wrapper's.
