@@ -140,6 +140,10 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.eclipse.jgit</groupId>
       <artifactId>org.eclipse.jgit</artifactId>
     </dependency>
@@ -300,9 +304,9 @@
                   </excludes>
                 </filter>
                 <!--
-                  Only what EndpointKey needs to encode a certificate, and SigningKeys to verify a signature. The
-                  security provider and its service file stay out, so that other libraries keep using the JDK's
-                  cryptography; so do the multi-release classes. SigningKeysTest runs with this selection.
+                  Only what EndpointKey needs to encode a certificate, and SigningKeys and BouncyCastleEd25519 to verify a
+                  signature. The security provider and its service file stay out, so that other libraries keep using the
+                  JDK's cryptography; so do the multi-release classes. SigningKeysTest runs with this selection.
                 -->
                 <filter>
                   <artifact>org.bouncycastle:*</artifact>

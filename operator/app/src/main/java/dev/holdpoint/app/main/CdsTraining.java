@@ -1,5 +1,6 @@
 package dev.holdpoint.app.main;
 
+import dev.holdpoint.app.process.BouncyCastleEd25519;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.hook.CodingAgent;
 import dev.holdpoint.cli.hook.HookCommand;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
  * The training run for class data sharing (CDS): runs the interactive commands on sample input, without output. The
@@ -98,12 +100,23 @@ final class CdsTraining {
                     && run("review", plan.toString())
                     && run("scan", folder.toString())
                     && run("approve", "--help")
-                    && hookDenies();
+                    && hookDenies()
+                    && verifiesSignature()
+                    && RoleCdsTraining.cluster();
         } finally {
             Files.deleteIfExists(plan);
             Files.deleteIfExists(configuration);
             Files.deleteIfExists(folder);
         }
+    }
+
+    private static boolean verifiesSignature() {
+        byte[] seed = new byte[Ed25519.SECRET_KEY_SIZE];
+        byte[] key = new byte[Ed25519.PUBLIC_KEY_SIZE];
+        byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
+        Ed25519.generatePublicKey(seed, 0, key, 0);
+        Ed25519.sign(seed, 0, key, 0, key.length, signature, 0);
+        return new BouncyCastleEd25519().accepts(key, key, signature);
     }
 
     private static boolean hookDenies() {

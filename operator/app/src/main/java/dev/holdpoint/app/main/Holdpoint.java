@@ -1,12 +1,14 @@
 package dev.holdpoint.app.main;
 
 import dev.holdpoint.app.logging.RoleLogging;
+import dev.holdpoint.app.process.BouncyCastleEd25519;
 import dev.holdpoint.app.process.OutboundDefaults;
 import dev.holdpoint.app.runs.RunCommand;
 import dev.holdpoint.app.services.ProviderCacheCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.cli.hook.HookCommand;
+import dev.holdpoint.core.approval.Ed25519Shortcut;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
@@ -28,6 +30,7 @@ public final class Holdpoint {
             System.exit(hook.get().call());
         }
         RoleLogging.installFor(args);
+        Ed25519Shortcut.install(new BouncyCastleEd25519());
         try {
             OutboundDefaults.install(System.getenv());
         } catch (IOException | GeneralSecurityException | Stalled e) {

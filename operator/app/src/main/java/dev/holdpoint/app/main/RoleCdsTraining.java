@@ -42,9 +42,8 @@ final class RoleCdsTraining {
 
     private RoleCdsTraining() {}
 
-    /** Whether both answered. */
     static boolean sound(Path folder) throws IOException {
-        return cluster() && git(folder) && metrics();
+        return git(folder) && metrics();
     }
 
     /** Four processes load the metrics library, and share its classes only if the archive has them. */
@@ -57,7 +56,8 @@ final class RoleCdsTraining {
         }
     }
 
-    private static boolean cluster() throws IOException {
+    /** The CLI's commands that read the cluster need these classes too. */
+    static boolean cluster() throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0, "/", RoleCdsTraining::echo);
         server.start();
         try (KubernetesClient client = new KubernetesClientBuilder()

@@ -68,7 +68,8 @@ final class RawSignature {
         if (GOOD.of(basis).isPresent()) {
             return true;
         }
-        boolean good = verifies(key.key(), message);
+        boolean good = (algorithm.equals("Ed25519") && Ed25519Shortcut.accepts(key.key(), message, bytes))
+                || verifies(key.key(), message);
         if (good) {
             GOOD.keep(basis, true);
         }
