@@ -70,9 +70,11 @@ public final class GitSite {
             Command.of("git", "init", "-q", "--bare", "-b", baseBranch(), repository.toString())
                     .with("GIT_CONFIG_NOSYSTEM", "1")
                     .run();
-            Command.of("git", "config", "http.receivepack", "true")
-                    .in(repository)
-                    .run();
+            // The last two allow partial clones, as every forge does.
+            for (String setting :
+                    List.of("http.receivepack", "uploadpack.allowFilter", "uploadpack.allowAnySHA1InWant")) {
+                Command.of("git", "config", setting, "true").in(repository).run();
+            }
             FastForwardHook.install(repository);
         }
         return repository;

@@ -24,6 +24,7 @@ import dev.holdpoint.core.ledger.SignedEntry;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.EtcdCopies;
 import dev.holdpoint.e2e.cluster.PaperPods;
+import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
@@ -127,6 +128,18 @@ final class LargeInstallation {
             new LargeLedger(history, key("attestor"), Map.of("ada", key("ada"), "ben", key("ben")))
                     .append(place.repository(), stacks, entries, true);
         }
+    }
+
+    /** The attestor writes none in its first ten minutes. Returns at once if the ledger is too short for one. */
+    void awaitCheckpoint() {
+        Wait.until(
+                "the ledger has a checkpoint",
+                Duration.ofMinutes(15),
+                () -> settings.size() + ends.size() < 128
+                        || Command.of("git", "ls-tree", "--name-only", "holdpoint-ledger")
+                                .in(place.repository())
+                                .run()
+                                .contains(LedgerFolder.CHECKPOINT));
     }
 
     /** Fetches the ledger, and no base branch. */

@@ -57,8 +57,9 @@ final class ScaleBenchTest {
                 .getImage();
         long began = System.nanoTime();
         replicas.scale(0);
-        new LargeInstallation(place).fill(STACKS, CHANGES, image);
-        // The first start writes each new object's status, which a restart does not.
+        LargeInstallation large = new LargeInstallation(place);
+        large.fill(STACKS, CHANGES, image);
+        // The first start writes each new object's status and a checkpoint, which a restart does not.
         replicas.scale(1);
         TestInstallation.until(
                 () -> "the last stack has a status",
@@ -68,6 +69,7 @@ final class ScaleBenchTest {
                                 .require()
                                 .getStatus()
                         != null);
+        large.awaitCheckpoint();
         replicas.scale(0);
 
         row("Setting up", seconds(began));

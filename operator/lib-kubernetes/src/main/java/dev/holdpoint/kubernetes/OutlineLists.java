@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.filter.TokenFilter;
 import dev.holdpoint.api.InfrastructureChange;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import java.io.ByteArrayOutputStream;
@@ -43,20 +44,31 @@ public final class OutlineLists implements Interceptor {
         };
     }
 
-    /** Only an informer lists all changes without pages. */
+    /** Decrypting tens of megabytes takes a pod's JVM far longer than decompressing them. */
+    @Override
+    public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+        if (isWhole(request)) {
+            builder.setHeader("Accept-Encoding", "gzip");
+        }
+    }
+
     @Override
     public AsyncBody.Consumer<List<ByteBuffer>> consumer(
             AsyncBody.Consumer<List<ByteBuffer>> consumer, HttpRequest request) {
-        String query = Objects.requireNonNullElse(request.uri().getRawQuery(), "");
-        boolean whole = request.method().equals("GET")
-                && request.uri().getPath().endsWith(ALL_CHANGES)
-                && !query.contains("limit=")
-                && !query.contains("watch=");
         try {
-            return whole ? new Pruning(consumer, list) : consumer;
+            return isWhole(request) ? new Pruning(consumer, list) : consumer;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Only an informer lists all changes without pages. */
+    private static boolean isWhole(HttpRequest request) {
+        String query = Objects.requireNonNullElse(request.uri().getRawQuery(), "");
+        return request.method().equals("GET")
+                && request.uri().getPath().endsWith(ALL_CHANGES)
+                && !query.contains("limit=")
+                && !query.contains("watch=");
     }
 
     /** Keeps the named fields of an object, or of each object in an array. */
@@ -97,6 +109,9 @@ public final class OutlineLists implements Interceptor {
         private final JsonParser parser;
         private final JsonGenerator filter;
         private final ByteArrayOutputStream pruned = new ByteArrayOutputStream();
+        /** Null until the first byte. The API server compresses only large responses. */
+        private GzipChunks.Sink input;
+
         private boolean started;
 
         /** An error page of a proxy is passed on as it is. */
@@ -113,7 +128,12 @@ public final class OutlineLists implements Interceptor {
         public void consume(List<ByteBuffer> chunks, AsyncBody body) throws Exception {
             for (ByteBuffer chunk : chunks) {
                 if (chunk.hasRemaining()) {
-                    take(chunk);
+                    if (input == null) {
+                        input = chunk.get(chunk.position()) == GzipChunks.FIRST_BYTE
+                                ? new GzipChunks(this::take)::take
+                                : this::take;
+                    }
+                    input.take(chunk);
                 }
             }
             filter.flush();

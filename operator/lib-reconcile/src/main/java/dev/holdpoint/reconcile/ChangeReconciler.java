@@ -110,6 +110,15 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
         return atRest.has(change);
     }
 
+    /** False for a change that ended long ago and was not updated since. As a filter, this spares the SDK thousands of empty reconciles at a start. */
+    public boolean needsReconcile(InfrastructureChange change) {
+        if (!atRest.isUnchanged(change)) {
+            return true;
+        }
+        atRest.saw(change, RequeueIntervals.OVER);
+        return false;
+    }
+
     /** All changes in outline: good enough to wake them, and no list of thousands for every move in Git. */
     public List<InfrastructureChange> known() {
         List<InfrastructureChange> all = known.get().toList();
@@ -121,8 +130,7 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
     public UpdateControl<InfrastructureChange> reconcile(
             InfrastructureChange cached, Context<InfrastructureChange> context) {
         boolean wasWoken = woken.remove(ResourceID.fromResource(cached));
-        if (!wasWoken && atRest.isUnchanged(cached)) {
-            atRest.saw(cached, RequeueIntervals.OVER);
+        if (!wasWoken && !needsReconcile(cached)) {
             return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(RequeueIntervals.OVER);
         }
         Optional<Duration> waiting = versions.remainingWait(cached).filter(any -> !wasWoken);

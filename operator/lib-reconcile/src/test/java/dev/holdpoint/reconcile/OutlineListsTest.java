@@ -13,12 +13,18 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OutlineListsTest {
     private final KubeServer kube = new KubeServer();
@@ -78,6 +84,32 @@ class OutlineListsTest {
             assertThat(json.asJson(listed)).hasSizeLessThan(whole.size() * 600);
             assertThat(outlines(listed)).containsExactlyInAnyOrderElementsOf(outlines(whole));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 1_000_000})
+    void a_compressed_list_is_pruned_in_chunks_of_any_size(int size) throws Exception {
+        InfrastructureChange change = store("one", "{}", "null");
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(compressed)) {
+            gzip.write(json.asJson(Map.of("items", List.of(change))).getBytes(StandardCharsets.UTF_8));
+        }
+        ByteBuffer pruned = ByteBuffer.allocate(100);
+        var consumer = new OutlineLists(List.of("spec.requester"))
+                .consumer(
+                        (chunks, body) -> chunks.forEach(pruned::put),
+                        pruning.getHttpClient()
+                                .newHttpRequestBuilder()
+                                .uri("https://api/apis/holdpoint.dev/v1alpha1/infrastructurechanges")
+                                .build());
+
+        byte[] bytes = compressed.toByteArray();
+        for (int at = 0; at < bytes.length; at += size) {
+            consumer.consume(List.of(ByteBuffer.wrap(bytes, at, Math.min(size, bytes.length - at))), null);
+        }
+
+        assertThat(StandardCharsets.UTF_8.decode(pruned.flip()).toString())
+                .isEqualTo("{\"items\":[{\"spec\":{\"requester\":\"zoë\"}}]}");
     }
 
     private List<String> outlines(List<InfrastructureChange> changes) {

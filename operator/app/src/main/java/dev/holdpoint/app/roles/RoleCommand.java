@@ -212,8 +212,11 @@ public abstract class RoleCommand implements Callable<Integer> {
                 .withReconciliationTerminationTimeout(LAST_RECONCILES));
         // The SDK makes one store per class. Informers that share it take each other's new changes for old ones.
         working.reconcilers()
-                .forEach((name, reconciler) ->
-                        operator.register(reconciler, it -> it.withName(name).withItemStore(new PrunedItemStore())));
+                .forEach((name, reconciler) -> operator.register(
+                        reconciler,
+                        it -> it.withName(name)
+                                .withItemStore(new PrunedItemStore())
+                                .withOnAddFilter(reconciler::needsReconcile)));
         return operator;
     }
 
