@@ -98,7 +98,8 @@ public final class ControllerWiring {
                 operator,
                 poller,
                 unapplied,
-                new Revisions(successions::predecessor, successions::successor));
+                new Revisions(successions::predecessor, successions::successor),
+                changes);
         ChangeSplitter splitter = pullRequestRole.splitter();
         Role role = new ControllerRole(
                 new ControllerObserver(ports, shared, changes, splitter::observe),

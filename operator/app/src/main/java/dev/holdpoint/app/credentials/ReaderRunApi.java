@@ -1,5 +1,6 @@
 package dev.holdpoint.app.credentials;
 
+import dev.holdpoint.controller.ControllerWiring;
 import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;
@@ -17,11 +18,12 @@ import java.util.function.Function;
  */
 public record ReaderRunApi(RunApi desk, Function<RunApi.RunPod, GitLogin> reader) implements RunApi {
     /** Each apply run gets the current reader of its own stack's repository. */
-    public static ReaderRunApi of(RunApi desk, RoleDependencies parts, RoleCredentials credentials) {
-        Changes changes = new Changes(parts.client());
+    public static ReaderRunApi of(ControllerWiring controller, RoleDependencies parts, RoleCredentials credentials) {
+        // Only the reconciler's has an index. Any other would list all changes to find one by its UID.
+        Changes changes = controller.reconciler().changes();
         SettingsSource settings = parts.ports().settings();
         return new ReaderRunApi(
-                desk,
+                controller.desk(),
                 pod -> changes.byUid(pod.changeUid())
                         .flatMap(
                                 change -> settings.stack(change.getSpec().stacks.getFirst()))

@@ -42,7 +42,7 @@ public final class OperatorCommand extends RoleCommand {
         ControllerWiring controller =
                 new ControllerWiring(parts, files.signer(RoleFiles.KEY), Installation.concurrentPlans(System.getenv()));
         RunApi desk = new PlanLogRunApi(
-                ReaderRunApi.of(controller.desk(), parts, credentials),
+                ReaderRunApi.of(controller, parts, credentials),
                 adapters.logs(),
                 new PlanLogAllowance(
                         Installation.stateStore(System.getenv()), parts.ports().steady()),

@@ -56,7 +56,7 @@ public final class WiredRoles {
         ofAttestor.checkAtStart();
         RoleDependencies operator = role(ofOperator, "operator");
         controller = new ControllerWiring(operator, world.shop.key("ada"));
-        desk = ReaderRunApi.of(controller.desk(), operator, ofOperator);
+        desk = ReaderRunApi.of(controller, operator, ofOperator);
         RoleDependencies parts = role(ofAttestor, "attestor");
         Function<ChangeRepository, Ledger> ledgers = repository -> {
             Ledger ledger = new GitLedger(

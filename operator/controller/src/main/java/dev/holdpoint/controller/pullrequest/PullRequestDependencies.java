@@ -28,7 +28,8 @@ record PullRequestDependencies(
         return new PlanCommits(changes, operator, ports.clock());
     }
 
-    static PullRequestDependencies of(RoleDependencies role, Ports ports, SshSigner operator, ForgePoller poller) {
+    static PullRequestDependencies of(
+            RoleDependencies role, Ports ports, SshSigner operator, ForgePoller poller, Changes changes) {
         KubernetesClient client = role.client();
         PullRequestStatusWriter writer = new PullRequestStatusWriter(client);
         return new PullRequestDependencies(
@@ -38,7 +39,7 @@ record PullRequestDependencies(
                 role.forges(),
                 operator,
                 poller,
-                new Changes(client),
+                changes,
                 new SourceChanges(client),
                 writer,
                 new PullRequestDisplay(),

@@ -13,6 +13,7 @@ import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RequeueIntervals;
@@ -58,9 +59,10 @@ public final class PullRequestRole implements Role {
             SshSigner operator,
             ForgePoller poller,
             UnappliedChanges unapplied,
-            Revisions revisions) {
+            Revisions revisions,
+            Changes changes) {
         this.revisions = revisions;
-        this.parts = PullRequestDependencies.of(role, ports, operator, poller);
+        this.parts = PullRequestDependencies.of(role, ports, operator, poller, changes);
         this.ports = ports;
         this.poller = poller;
         this.writer = parts.writer();
