@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.NativeCluster;
 import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
@@ -61,7 +62,7 @@ class OnCallTest extends OnEmptyCluster {
             installForThree(cluster);
             String pull = anAgentCannotStopItsApplyAndAPersonCan();
             theRestWaitsForTheEndOfAPause(pull);
-            aLostPodIsShownAndItsCommandsLeadToTheNextApply(cluster);
+            aLostPodIsShownAndItsCommandsLeadToTheNextApply(cluster, aHungEngineIsKilled());
 
             String root = found(
                     "rosterPin: \"?([0-9a-f]{64})", Files.readString(ada.home().resolve("holdpoint/values.yaml")));
@@ -117,20 +118,34 @@ class OnCallTest extends OnEmptyCluster {
         awaitMerge(pull);
     }
 
-    private void aLostPodIsShownAndItsCommandsLeadToTheNextApply(NativeCluster cluster) throws IOException {
+    private String aHungEngineIsKilled() throws IOException {
         String pull =
                 propose("One more step", "\nresource \"time_sleep\" \"fourth\" {\n  create_duration = \"25s\"\n}\n");
         approve(pull, "1 to add");
         awaitComment(pull, "**Applying**", "In progress", "time_sleep.fourth");
-        String pod = admin.run(
-                        "get",
-                        "pod",
-                        "-n",
-                        "holdpoint-runs-apply",
-                        "-o",
-                        "jsonpath={.items[?(@.status.phase=='Running')].metadata.uid}")
-                .strip();
-        processesOf(pod).forEach(ProcessHandle::destroyForcibly);
+        ProcessHandle engine = applyPod().stream()
+                .filter(it -> it.info()
+                        .commandLine()
+                        .filter(line -> line.contains(" apply ") && !line.contains("java"))
+                        .isPresent())
+                .findFirst()
+                .orElseThrow();
+        Command.of("sh", "-c", "kill -STOP " + engine.pid()).run();
+
+        String kill = found(
+                "To kill the engine, run: (.*)",
+                ada.attempt("holdpoint stop " + pull + " --timeout 20").output());
+        awaitComment(pull, "**Stopping**", "--kill");
+        assertThat(ada.type("echo y | " + kill)).contains("ended as Failed");
+        awaitComment(pull, "**Stopped**", "ada killed the engine", "time_sleep.fourth", "/holdpoint plan");
+        return pull;
+    }
+
+    private void aLostPodIsShownAndItsCommandsLeadToTheNextApply(NativeCluster cluster, String pull) {
+        comment("ben", pull, "/holdpoint plan");
+        approve(pull, "1 to add");
+        awaitComment(pull, "**Applying**", "In progress", "time_sleep.fourth");
+        applyPod().forEach(ProcessHandle::destroyForcibly);
 
         String unlock = found(
                 "(holdpoint state unlock live-dev --fence \\d+)",
@@ -145,7 +160,15 @@ class OnCallTest extends OnEmptyCluster {
         awaitMerge(pull);
     }
 
-    private static List<ProcessHandle> processesOf(String podUid) {
+    private List<ProcessHandle> applyPod() {
+        String podUid = admin.run(
+                        "get",
+                        "pod",
+                        "-n",
+                        "holdpoint-runs-apply",
+                        "-o",
+                        "jsonpath={.items[?(@.status.phase=='Running')].metadata.uid}")
+                .strip();
         assertThat(podUid).hasSize(36);
         return ProcessHandle.allProcesses()
                 .filter(process -> {
