@@ -3,6 +3,7 @@ package dev.holdpoint.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.ExecConfig;
 import io.fabric8.kubernetes.client.Config;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.HttpURLConnection;
@@ -105,7 +107,8 @@ final class LoginPlugin implements Interceptor {
     private byte[] output() {
         try {
             // Any other stdin belongs to the command, such as the requests of an MCP client.
-            boolean interactive = !"Never".equals(exec.getInteractiveMode()) && stdinIsTerminal();
+            boolean interactive = !"Never".equals(exec.getInteractiveMode())
+                    && Programs.ofProcess().inputIsTerminal();
             if (!interactive && "Always".equals(exec.getInteractiveMode())) {
                 throw failed("needs a terminal (`interactiveMode: Always`); run this command in one");
             }
@@ -132,13 +135,13 @@ final class LoginPlugin implements Interceptor {
     private Process start(boolean interactive) throws IOException {
         List<String> words = new ArrayList<>();
         words.add(
-                exec.getCommand().contains("/")
+                exec.getCommand().contains("/") || exec.getCommand().contains(File.separator)
                         ? config.getFileWithAuthInfo()
                                 .toPath()
                                 .toAbsolutePath()
                                 .resolveSibling(exec.getCommand())
                                 .toString()
-                        : exec.getCommand());
+                        : Programs.ofProcess().startable(exec.getCommand()));
         words.addAll(Objects.requireNonNullElse(exec.getArgs(), List.of()));
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectInput(interactive ? Redirect.INHERIT : Redirect.PIPE)
@@ -164,15 +167,6 @@ final class LoginPlugin implements Interceptor {
             }
         }
         return request.toString();
-    }
-
-    /** {@link System#console} also depends on stdout, and on the Java version. */
-    private static boolean stdinIsTerminal() throws IOException, InterruptedException {
-        return new ProcessBuilder("/bin/sh", "-c", "test -t 0")
-                        .redirectInput(Redirect.INHERIT)
-                        .start()
-                        .waitFor()
-                == 0;
     }
 
     private static boolean hasCertificate(JsonNode status) {

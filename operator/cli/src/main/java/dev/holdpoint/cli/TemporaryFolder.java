@@ -1,12 +1,11 @@
 package dev.holdpoint.cli;
 
+import dev.holdpoint.ports.FolderRemoval;
 import dev.holdpoint.ports.Stalled;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** A folder that only this user can read, and that is deleted with its contents when it is closed. */
 public record TemporaryFolder(Path path) implements AutoCloseable {
@@ -23,10 +22,8 @@ public record TemporaryFolder(Path path) implements AutoCloseable {
 
     @Override
     public void close() {
-        try (Stream<Path> all = Files.walk(path)) {
-            for (Path one : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(one);
-            }
+        try {
+            FolderRemoval.delete(path);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete " + path, e);
         }

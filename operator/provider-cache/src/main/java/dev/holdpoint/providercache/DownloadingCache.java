@@ -3,6 +3,7 @@ package dev.holdpoint.providercache;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.core.plan.ProgramLock;
 import dev.holdpoint.core.scan.VersionRange;
+import dev.holdpoint.ports.FolderRemoval;
 import dev.holdpoint.ports.ModuleLogin;
 import dev.holdpoint.ports.NotYet;
 import dev.holdpoint.ports.PackageHash;
@@ -183,7 +184,7 @@ public final class DownloadingCache implements ProviderCache, AutoCloseable {
                     location.get().signature());
             return Optional.of(hashes);
         } finally {
-            Folders.delete(work);
+            FolderRemoval.delete(work);
         }
     }
 

@@ -3,7 +3,6 @@ package dev.holdpoint.providercache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,16 +23,5 @@ final class Folders {
             bytes += Files.size(file);
         }
         return bytes;
-    }
-
-    /** Does nothing if the folder does not exist. */
-    static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (Stream<Path> all = Files.walk(folder)) {
-                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
-        }
     }
 }

@@ -11,6 +11,7 @@ import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.ModulePin;
 import dev.holdpoint.core.scan.ModuleRequest;
 import dev.holdpoint.core.scan.SensitiveLiterals;
+import dev.holdpoint.ports.FolderRemoval;
 import dev.holdpoint.ports.ModuleDownloader;
 import dev.holdpoint.ports.ModuleLogin;
 import dev.holdpoint.ports.NotYet;
@@ -175,7 +176,7 @@ public final class ModuleCache implements ModuleDownloader, AutoCloseable {
                     module.pin().digest().hex());
             return new Known(module, result, clock.instant());
         } finally {
-            Folders.delete(work);
+            FolderRemoval.delete(work);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdpoint.providercache;
 
+import dev.holdpoint.ports.FolderRemoval;
 import dev.holdpoint.ports.PackageHash;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -54,7 +55,7 @@ final class PackageClient {
             return false;
         }
         Path partial = volume.resolve("partial");
-        Folders.delete(partial);
+        FolderRemoval.delete(partial);
         try (SocketChannel connection = SocketChannel.open()) {
             DataInputStream in = ask(connection, PackageServer.PACKAGE, name);
             int files = in.readInt();
@@ -72,7 +73,7 @@ final class PackageClient {
             }
         }
         if (!PackageHash.folderName(PackageHash.of(partial)).equals(name)) {
-            Folders.delete(partial);
+            FolderRemoval.delete(partial);
             throw new IOException("the copy does not match its pinned hash");
         }
         Files.move(partial, volume.resolve(name), StandardCopyOption.ATOMIC_MOVE);
@@ -82,9 +83,9 @@ final class PackageClient {
     /** Renames it first, so that a crash leaves no incomplete package under its hash. */
     synchronized void remove(String name) throws IOException {
         Path partial = volume.resolve("partial");
-        Folders.delete(partial);
+        FolderRemoval.delete(partial);
         Files.move(volume.resolve(name), partial, StandardCopyOption.ATOMIC_MOVE);
-        Folders.delete(partial);
+        FolderRemoval.delete(partial);
     }
 
     private DataInputStream ask(SocketChannel connection, String kind, String name) throws IOException {

@@ -1,5 +1,6 @@
 package dev.holdpoint.providercache;
 
+import dev.holdpoint.ports.FolderRemoval;
 import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ public final class PackageStore {
         this.partial = folder.resolve("partial");
         this.capacity = capacity;
         this.clock = clock;
-        Folders.delete(partial);
+        FolderRemoval.delete(partial);
         Files.createDirectories(partial);
     }
 
@@ -72,7 +73,7 @@ public final class PackageStore {
                 // Moved first, so that a crash leaves no incomplete package under its hash.
                 Path evicted = workFolder();
                 Files.move(folder, evicted.resolve("evicted"), StandardCopyOption.ATOMIC_MOVE);
-                Folders.delete(evicted);
+                FolderRemoval.delete(evicted);
             }
         }
         if (free < needed) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.providercache;
 
 import dev.holdpoint.core.plan.ProgramLock;
+import dev.holdpoint.ports.FolderRemoval;
 import dev.holdpoint.ports.PackageHash;
 import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.Unavailable;
@@ -21,7 +22,7 @@ final class ProgramLinks {
     /** Replaces the links of an earlier assignment. */
     void install(ProgramLock lock) {
         try {
-            Folders.delete(paths.programs());
+            FolderRemoval.delete(paths.programs());
             for (ProgramLock.Pin pin : lock.pins()) {
                 Path link =
                         pin.program() == ProgramLock.Program.TERRAGRUNT ? paths.terragrunt() : paths.downloadedEngine();

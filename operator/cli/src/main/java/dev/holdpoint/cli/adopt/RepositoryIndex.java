@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
@@ -123,7 +124,7 @@ public final class RepositoryIndex {
 
     /** A URI keeps the bytes of a name, which {@code toString} loses where the locale is C. */
     private String path(Path file) {
-        String path = root.relativize(file).toString();
+        String path = LocalPaths.relative(root, file);
         return path.chars().allMatch(c -> c < 0x80)
                 ? path
                 : root.toUri().relativize(file.toUri()).getPath().replaceFirst("/$", "");
@@ -231,7 +232,8 @@ public final class RepositoryIndex {
                     new TreeEntry(
                             path,
                             TreeEntry.LINK,
-                            Files.readSymbolicLink(item.file()).toString().getBytes(StandardCharsets.UTF_8));
+                            LocalPaths.withSlashes(Files.readSymbolicLink(item.file()))
+                                    .getBytes(StandardCharsets.UTF_8));
                 case FILE -> {
                     try (InputStream in = Files.newInputStream(item.file(), LinkOption.NOFOLLOW_LINKS)) {
                         yield new TreeEntry(path, TreeEntry.REGULAR, in.readNBytes(Tree.MAX_FILE + 1));

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.RemoteStateAddress;
 import dev.holdpoint.core.scan.hcl.Block;
@@ -75,9 +76,8 @@ final class StateNeeds {
         String usual = RepoPaths.child(draft.spec.path, "terraform.tfstate");
         if (draft.localState.isPresent()) {
             draft.ownState = Optional.of("local "
-                    + index.workingCopy()
-                            .root()
-                            .relativize(draft.localState.get().file()));
+                    + LocalPaths.relative(
+                            index.workingCopy().root(), draft.localState.get().file()));
             draft.need(NeedKind.STATE, draft.ownState.get(), "`holdpoint install` offers to import it.");
         } else if (backend.isPresent()
                 || (index.isOnDisk(usual) && index.workingCopy().file(usual).isEmpty())) {

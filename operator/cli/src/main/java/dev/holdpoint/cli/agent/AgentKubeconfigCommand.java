@@ -3,6 +3,7 @@ package dev.holdpoint.cli.agent;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.host.FileAccess;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.review.text.Sentences;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -91,8 +93,9 @@ final class AgentKubeconfigCommand implements Callable<Integer> {
                 throw new UserError(
                         Exit.BAD_INPUT, file + " exists, and this command did not write it; name another file");
             }
-            // A temporary file has the mode 0600.
-            Path draft = Files.createTempFile(file.toAbsolutePath().getParent(), ".kubeconfig", "");
+            // The real path fails for a folder that does not exist, which is more likely a typing error.
+            Path draft = FileAccess.createPrivate(
+                    file.toAbsolutePath().getParent().toRealPath().resolve(".kubeconfig" + UUID.randomUUID()));
             Files.writeString(draft, HEADER + kubeconfig);
             Files.move(draft, file, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {

@@ -3,7 +3,7 @@ package dev.holdpoint.cli.agent;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.hook.CodingAgent;
-import java.io.File;
+import dev.holdpoint.cli.host.Programs;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,13 +51,15 @@ final class AgentSetupCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "list the files that would change, and write nothing")
     private boolean dryRun;
 
+    private final Programs programs = Programs.ofProcess();
+
     @Override
     public Integer call() {
         return UserError.reported(spec, () -> {
             ConfigFiles files = new ConfigFiles(project());
             List<CodingAgent> agents = named.isEmpty() ? detected(files) : named;
             String program = program();
-            McpEntries server = new McpEntries(program, kubeconfig());
+            McpEntries server = new McpEntries(program, kubeconfig(), programs.windows());
             for (CodingAgent agent : agents) {
                 HookEntries.addTo(files, agent, program);
                 server.addTo(files, agent);
@@ -83,6 +85,9 @@ final class AgentSetupCommand implements Callable<Integer> {
             out.println("Restart the agent, and accept the project's new settings when it asks.");
             if (agents.contains(CodingAgent.CODEX)) {
                 out.println("Codex skips a new hook until you trust it: type /hooks there.");
+            }
+            if (programs.windows()) {
+                out.println("A new MCP entry starts Holdpoint through `cmd /c`, which works only on Windows.");
             }
             if (kubeconfig == null) {
                 out.println("The agent needs a credential of its own: see `holdpoint agent kubeconfig --help`.");
@@ -126,8 +131,7 @@ final class AgentSetupCommand implements Callable<Integer> {
             }
             return command.toAbsolutePath().normalize().toString();
         }
-        String path = System.getenv().getOrDefault("PATH", "");
-        if (Stream.of(path.split(File.pathSeparator)).noneMatch(at -> isProgram(Path.of(at, "holdpoint")))) {
+        if (programs.find("holdpoint").isEmpty()) {
             throw new UserError(
                     Exit.BAD_INPUT,
                     "`holdpoint` is not on the PATH, so the hook would block every command; link it into a folder of"

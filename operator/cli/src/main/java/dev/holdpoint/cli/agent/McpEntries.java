@@ -9,8 +9,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Registers the MCP server in an agent's project settings. Only a given kubeconfig changes an existing entry. */
-record McpEntries(String program, Optional<Path> kubeconfig) {
+/**
+ * Registers the MCP server in an agent's project settings. Only a given kubeconfig changes an existing entry.
+ *
+ * @param windows whether the launcher is a batch file, which some agents cannot start by themselves
+ */
+record McpEntries(String program, Optional<Path> kubeconfig, boolean windows) {
     private static final String SERVER = "/mcpServers/holdpoint";
     private static final Pattern TABLE =
             Pattern.compile("(?m)^[ \\t]*\\[ *mcp_servers *\\. *[\"']?holdpoint[\"']? *].*(?:\\n(?![ \\t]*\\[).*)*+");
@@ -27,10 +31,14 @@ record McpEntries(String program, Optional<Path> kubeconfig) {
         }
     }
 
+    private String command() {
+        return windows ? "cmd" : program;
+    }
+
     private List<String> args() {
-        return kubeconfig
-                .map(file -> List.of("mcp", "--kubeconfig", file.toString()))
-                .orElse(List.of("mcp"));
+        List<String> args = new ArrayList<>(windows ? List.of("/c", "call", program, "mcp") : List.of("mcp"));
+        kubeconfig.ifPresent(file -> args.addAll(List.of("--kubeconfig", file.toString())));
+        return args;
     }
 
     /** An entry's own arguments, such as {@code -C} or those of a launcher, with another kubeconfig. */
@@ -56,7 +64,7 @@ record McpEntries(String program, Optional<Path> kubeconfig) {
     private String json(String text) {
         JsonConfig config = new JsonConfig(text);
         if (config.at(SERVER).isMissingNode()) {
-            config.set(SERVER + "/command", program);
+            config.set(SERVER + "/command", command());
             config.set(SERVER + "/args", args());
         } else if (kubeconfig.isPresent()) {
             config.set(SERVER + "/args", withKubeconfig(config.at(SERVER + "/args")));
@@ -72,7 +80,7 @@ record McpEntries(String program, Optional<Path> kubeconfig) {
                 throw new ConfigFiles.NotEditable("the servers are not written as [mcp_servers.NAME] tables");
             }
             return (text.isBlank() ? "" : text.stripTrailing() + "\n\n") + "[mcp_servers.holdpoint]\ncommand = "
-                    + JsonConfig.literal(program) + "\nargs = " + JsonConfig.literal(args())
+                    + JsonConfig.literal(command()) + "\nargs = " + JsonConfig.literal(args())
                     + "\nenv_vars = [\"KUBECONFIG\", \"JAVA_HOME\"]\n";
         }
         if (kubeconfig.isEmpty()) {

@@ -6,6 +6,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
@@ -115,7 +116,8 @@ final class SignerOptions {
         String setting = config(clone, "user.signingkey");
         return isLiteral(setting)
                 ? Optional.of(setting)
-                : Optional.of(clone.folder().resolve(setting).toAbsolutePath())
+                : LocalPaths.parse(setting)
+                        .map(file -> clone.folder().resolve(file).toAbsolutePath())
                         .filter(Files::isRegularFile)
                         .map(Path::toString);
     }

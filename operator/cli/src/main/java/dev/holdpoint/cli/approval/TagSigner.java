@@ -2,6 +2,7 @@ package dev.holdpoint.cli.approval;
 
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.Clone;
@@ -10,6 +11,9 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +72,13 @@ record TagSigner(ChangeRemote remote, String person, Optional<String> key, Optio
         if (remote.git().attempt("var", "GIT_COMMITTER_IDENT").exit() != 0) {
             settings.addAll(List.of("-c", "user.name=" + person, "-c", "user.email=" + person + "@holdpoint.invalid"));
         }
-        return git(settings, List.of("tag", "-f", "-s", "--cleanup=verbatim", "-m", message, name, commit));
+        // In a file, because a command line of Windows is too short for the statement of many plans.
+        try (TemporaryFolder folder = TemporaryFolder.create()) {
+            Path file = Files.writeString(folder.path().resolve("message"), message);
+            return git(settings, List.of("tag", "-f", "-s", "--cleanup=verbatim", "-F", file.toString(), name, commit));
+        } catch (IOException e) {
+            throw new Stalled("cannot write a temporary file for git; check the free space: " + e.getMessage(), e);
+        }
     }
 
     private Optional<String> objection(String ref, Function<SignedTag, Optional<String>> check) {

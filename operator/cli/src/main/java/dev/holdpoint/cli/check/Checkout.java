@@ -3,6 +3,7 @@ package dev.holdpoint.cli.check;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.adopt.CheckoutStatus;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.review.scan.StaticScan;
@@ -31,7 +32,7 @@ record Checkout(Path root, String path) {
         boolean named = stackPath != null && !stackPath.isEmpty() && real.endsWith(stackPath);
         for (Path root = real; root != null; root = root.getParent()) {
             if (named ? root.resolve(stackPath).equals(real) : Files.exists(root.resolve(".git"))) {
-                return new Checkout(root, root.relativize(real).toString());
+                return new Checkout(root, LocalPaths.relative(root, real));
             }
         }
         return new Checkout(real, "");

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.check;
 
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class FolderTree {
                 if (!Files.isDirectory(at, LinkOption.NOFOLLOW_LINKS)) {
                     return Files.exists(at, LinkOption.NOFOLLOW_LINKS)
                             ? List.of(entry(
-                                    raw(root, at),
+                                    LocalPaths.relative(root, at),
                                     at,
                                     Files.readAttributes(at, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)))
                             : List.of();
@@ -66,7 +67,8 @@ final class FolderTree {
                 String name = at.equals(folder) ? "" : at.getFileName().toString();
                 if (NOT_READ.contains(name)) {
                     if (engines) {
-                        entries.add(new TreeEntry(raw(root, at) + "/any", TreeEntry.REGULAR, new byte[0]));
+                        entries.add(
+                                new TreeEntry(LocalPaths.relative(root, at) + "/any", TreeEntry.REGULAR, new byte[0]));
                     }
                     return FileVisitResult.SKIP_SUBTREE;
                 }
@@ -80,7 +82,7 @@ final class FolderTree {
                         && !CONFIGURATION.matcher(at.toString()).find()
                         && (!attributes.isRegularFile() || attributes.size() > Tree.MAX_FILE);
                 if (!beside && !at.getFileName().toString().equals(".git")) {
-                    entries.add(entry(raw(root, at), at, attributes));
+                    entries.add(entry(LocalPaths.relative(root, at), at, attributes));
                 }
                 return entries.size() > Tree.MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
             }
@@ -97,16 +99,11 @@ final class FolderTree {
 
     private static TreeEntry entry(String raw, Path file, BasicFileAttributes attributes) throws IOException {
         if (!attributes.isRegularFile()) {
-            String target =
-                    attributes.isSymbolicLink() ? Files.readSymbolicLink(file).toString() : "";
+            String target = attributes.isSymbolicLink() ? LocalPaths.withSlashes(Files.readSymbolicLink(file)) : "";
             return new TreeEntry(raw, TreeEntry.LINK, target.getBytes(StandardCharsets.UTF_8));
         }
         try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
             return new TreeEntry(raw, TreeEntry.REGULAR, in.readNBytes(Tree.MAX_FILE + 1));
         }
-    }
-
-    private static String raw(Path folder, Path file) {
-        return folder.relativize(file).toString();
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.check;
 
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.core.scan.ModulePackage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,7 +113,7 @@ public final class ScanCommand implements Callable<Integer> {
         if (!module.startsWith(root)) {
             throw usage(folder + " is not in the checkout " + repository + "; --repo names the root of the repository");
         }
-        return new Checkout(root, root.relativize(module).toString());
+        return new Checkout(root, LocalPaths.relative(root, module));
     }
 
     /** With --repo, a root module that the baseline lacks is new as a whole. */

@@ -2,10 +2,10 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.cli.init.CloudAnswers.Pair;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.core.digest.Sha256;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes one root module per AWS account that creates the stacks' roles. Each stack has a file, so a later run only adds files. */
 final class AwsRolesModule {
@@ -109,9 +108,7 @@ final class AwsRolesModule {
         List<String> names =
                 engine == EngineName.OpenTofu ? List.of("tofu", "terraform") : List.of("terraform", "tofu");
         return names.stream()
-                .filter(name -> Stream.of(
-                                context.environment().getOrDefault("PATH", "").split(File.pathSeparator))
-                        .anyMatch(entry -> new File(entry, name).canExecute()))
+                .filter(name -> Programs.of(context.environment()).find(name).isPresent())
                 .findFirst()
                 .orElse(names.getFirst());
     }

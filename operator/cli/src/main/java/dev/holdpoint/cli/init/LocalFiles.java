@@ -6,6 +6,7 @@ import dev.holdpoint.cli.adopt.CheckoutStatus;
 import dev.holdpoint.cli.adopt.LocalValues;
 import dev.holdpoint.cli.adopt.UntrackedFiles;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.install.PrivateFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +150,7 @@ final class LocalFiles {
             }
             Stream.ofNullable(states.get(name))
                     .forEach(file -> context.row(
-                            "  State", copy().root().relativize(file) + ", which install offers to import"));
+                            "  State", LocalPaths.relative(copy().root(), file) + ", which install offers to import"));
             stack.localValues()
                     .forEach(value -> context.row(
                             value.secret() ? "  Secret" : "  Plain",
@@ -182,7 +183,7 @@ final class LocalFiles {
         List<String> unused = Stream.concat(
                         copy().states().stream()
                                 .filter(file -> !assigned.contains(file))
-                                .map(file -> copy().root().relativize(file).toString()),
+                                .map(file -> LocalPaths.relative(copy().root(), file)),
                         copy().files().stream().filter(file -> !file.endsWith(".tfstate") && !offered.contains(file)))
                 .toList();
         if (!unused.isEmpty()) {

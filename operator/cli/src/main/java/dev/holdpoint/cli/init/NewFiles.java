@@ -1,13 +1,12 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.host.FileAccess;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -49,8 +48,7 @@ final class NewFiles {
                         && Files.readString(file).equals(entry.getValue())) {
                     continue;
                 }
-                Files.createDirectories(file.toAbsolutePath().getParent(), mode(file, "rwx------"));
-                created.add(Files.createFile(file, mode(file, "rw-------")));
+                created.add(secret.contains(file) ? FileAccess.createPrivate(file) : create(file));
                 Files.writeString(file, entry.getValue());
             } catch (IOException e) {
                 List<Path> left =
@@ -61,12 +59,9 @@ final class NewFiles {
         }
     }
 
-    private FileAttribute<?>[] mode(Path file, String permissions) {
-        return secret.contains(file)
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-                }
-                : new FileAttribute<?>[0];
+    private static Path create(Path file) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        return Files.createFile(file);
     }
 
     private static String cause(IOException failure) {

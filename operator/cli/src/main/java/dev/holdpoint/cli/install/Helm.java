@@ -96,7 +96,7 @@ final class Helm {
         } catch (IOException e) {
             throw new UserError(
                     Exit.STALLED,
-                    "cannot start Helm; put `helm` on the PATH, or use a release archive, which includes it");
+                    "cannot start Helm; put `helm` on the PATH, or use the release archive for Linux or macOS, which includes it");
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.review.text.ImportCommandLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A stack without stored state that is known to have state elsewhere.
@@ -42,7 +42,6 @@ record StateToImport(InfrastructureStack stack, Optional<Path> file) {
         return ImportCommandLine.of(
                 stack.getMetadata().getName(),
                 stack.getSpec(),
-                program -> Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))));
+                program -> Programs.ofProcess().find(program).isPresent());
     }
 }

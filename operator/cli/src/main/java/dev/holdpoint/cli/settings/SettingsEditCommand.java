@@ -3,6 +3,7 @@ package dev.holdpoint.cli.settings;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.settings.CanonicalSettings;
@@ -137,20 +138,17 @@ public final class SettingsEditCommand implements Callable<Integer> {
         return edited;
     }
 
-    /** As Git does it: the variable is a shell command, so it may have arguments, and the file name stays one word. */
+    /** As Git does it: the variable is a command line, so it may have arguments, and the file name stays one word. */
     private void openEditor(SettingsInput input) {
+        Programs programs = Programs.ofProcess();
         String editor = Stream.of("VISUAL", "EDITOR")
                 .map(name -> environment.getOrDefault(name, ""))
                 .filter(value -> !value.isBlank())
                 .findFirst()
-                .orElse("vi");
+                .orElse(programs.defaultEditor());
         try {
             int exit = new ProcessBuilder(
-                            "sh",
-                            "-c",
-                            editor + " \"$1\"",
-                            "sh",
-                            file.toAbsolutePath().toString())
+                            programs.commandLine(editor, file.toAbsolutePath().toString()))
                     .inheritIO()
                     .start()
                     .waitFor();

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.settings;
 
+import dev.holdpoint.cli.host.LocalPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -41,7 +42,7 @@ public final class SettingsFolder {
     }
 
     private static boolean isSettings(Path relative) {
-        String path = "/" + relative;
+        String path = "/" + LocalPaths.withSlashes(relative);
         return !path.contains("/.") && (path.endsWith(".yaml") || path.endsWith(".yml"));
     }
 }

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.host.FileAccess;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignatureCheck;
@@ -173,12 +174,7 @@ public final class SettingsSigner {
             Path target = file.toRealPath();
             Path next = Files.createTempFile(target.getParent(), ".holdpoint", ".yaml");
             Files.writeString(next, text);
-            try {
-                Files.setPosixFilePermissions(next, Files.getPosixFilePermissions(target));
-            } catch (UnsupportedOperationException e) {
-                // A file system without POSIX permissions has none to keep.
-                next.toFile().setReadable(true);
-            }
+            FileAccess.copyMode(target, next);
             Files.move(next, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw input.wrong("cannot write " + file + ", which is as it was: "

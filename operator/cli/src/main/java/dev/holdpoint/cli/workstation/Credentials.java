@@ -16,7 +16,8 @@ public enum Credentials {
     GOOGLE(
             "Google Cloud",
             "GOOGLE_APPLICATION_CREDENTIALS GOOGLE_CREDENTIALS GOOGLE_OAUTH_ACCESS_TOKEN",
-            ".config/gcloud/application_default_credentials.json .config/gcloud/credentials.db"),
+            ".config/gcloud/application_default_credentials.json .config/gcloud/credentials.db"
+                    + " AppData/Roaming/gcloud/application_default_credentials.json AppData/Roaming/gcloud/credentials.db"),
     AZURE(
             "Azure",
             "ARM_CLIENT_SECRET ARM_CLIENT_CERTIFICATE_PATH ARM_ACCESS_KEY AZURE_CLIENT_SECRET",
@@ -25,7 +26,7 @@ public enum Credentials {
     TERRAFORM(
             "a service that runs Terraform",
             "TFE_TOKEN TF_TOKEN_app_terraform_io",
-            ".terraform.d/credentials.tfrc.json"),
+            ".terraform.d/credentials.tfrc.json AppData/Roaming/terraform.d/credentials.tfrc.json"),
     /** No way round a vote, unlike the others. */
     FORGE(
             "a Git host",

@@ -1,5 +1,8 @@
 package dev.holdpoint.cli.workstation;
 
+import dev.holdpoint.cli.host.FileAccess;
+import dev.holdpoint.cli.host.LocalPaths;
+import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.core.approval.SshPublicKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +36,9 @@ public record KeysAtHand(Map<SshPublicKey, String> places, List<String> unseen) 
     /** Looks; it signs nothing. */
     public static KeysAtHand of(Login login) {
         KeysAtHand found = new KeysAtHand(new LinkedHashMap<>(), new ArrayList<>());
-        if (login.variable("SSH_AUTH_SOCK").isPresent()) {
+        // The agent of Windows listens on a fixed pipe.
+        if (login.variable("SSH_AUTH_SOCK").isPresent()
+                || Programs.of(login.environment()).windows()) {
             login.run("ssh-add", "-L")
                     .filter(said -> said.exit() <= NO_KEYS)
                     .ifPresentOrElse(
@@ -83,7 +88,7 @@ public record KeysAtHand(Map<SshPublicKey, String> places, List<String> unseen) 
     private static Optional<Path> signingKey(Login login) {
         return login.run("git", "config", "--type=path", "--get", "user.signingkey")
                 .filter(said -> said.exit() == 0)
-                .map(said -> Path.of(said.output().strip().replaceFirst("\\.pub$", "")));
+                .flatMap(said -> LocalPaths.parse(said.output().strip().replaceFirst("\\.pub$", "")));
     }
 
     private static boolean isPrivateKey(Path file) {
@@ -98,9 +103,8 @@ public record KeysAtHand(Map<SshPublicKey, String> places, List<String> unseen) 
 
     private static boolean isReadByOthers(Path file) {
         try {
-            return Files.getPosixFilePermissions(file).stream()
-                    .anyMatch(permission -> !permission.name().startsWith("OWNER"));
-        } catch (IOException | UnsupportedOperationException e) {
+            return FileAccess.isShared(file);
+        } catch (IOException e) {
             return false;
         }
     }

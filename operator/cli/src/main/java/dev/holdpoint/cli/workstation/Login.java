@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.workstation;
 
+import dev.holdpoint.cli.host.LocalPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ public record Login(Path home, Map<String, String> environment) {
 
     /** As people write it. */
     String shown(Path file) {
-        return file.startsWith(home) ? "~/" + home.relativize(file) : file.toString();
+        return file.startsWith(home) ? "~/" + LocalPaths.relative(home, file) : file.toString();
     }
 
     /** How a program ended, and what it printed. */

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.hook.CodingAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +51,16 @@ class AgentSetupCommandTest {
 
     private JsonNode at(String name, String path) throws IOException {
         return new JsonConfig(text(name).replace("\uFEFF", "")).at(path);
+    }
+
+    @Test
+    void on_windows_the_server_starts_through_cmd() {
+        ConfigFiles files = new ConfigFiles(project);
+
+        new McpEntries("holdpoint", Optional.empty(), true).addTo(files, CodingAgent.CLAUDE);
+
+        assertThat(new JsonConfig(files.changed().get(".mcp.json")).at("/mcpServers/holdpoint"))
+                .hasToString("{\"command\":\"cmd\",\"args\":[\"/c\",\"call\",\"holdpoint\",\"mcp\"]}");
     }
 
     @Test

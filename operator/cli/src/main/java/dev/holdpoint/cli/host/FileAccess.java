@@ -1,0 +1,59 @@
+package dev.holdpoint.cli.host;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
+import java.util.List;
+
+/** File permissions: modes on Linux and macOS, and access control lists on Windows. */
+public final class FileAccess {
+    private FileAccess() {}
+
+    /** Creates an empty file that only its owner may read. Missing folders above it get the same mode. */
+    public static Path createPrivate(Path file) throws IOException {
+        Path folder = file.toAbsolutePath().getParent();
+        if (hasModes(file)) {
+            Files.createDirectories(folder, mode("rwx------"));
+            return Files.createFile(file, mode("rw-------"));
+        }
+        Files.createDirectories(folder);
+        AclFileAttributeView list = Files.getFileAttributeView(Files.createFile(file), AclFileAttributeView.class);
+        if (list != null) {
+            list.setAcl(List.of(AclEntry.newBuilder()
+                    .setType(AclEntryType.ALLOW)
+                    .setPrincipal(list.getOwner())
+                    .setPermissions(EnumSet.allOf(AclEntryPermission.class))
+                    .build()));
+        }
+        return file;
+    }
+
+    /** Gives a file the mode of the one that it will replace. On Windows both inherit from their folder. */
+    public static void copyMode(Path from, Path to) throws IOException {
+        if (hasModes(from)) {
+            Files.setPosixFilePermissions(to, Files.getPosixFilePermissions(from));
+        }
+    }
+
+    /** Whether the file's mode gives anyone but its owner access. */
+    public static boolean isShared(Path file) throws IOException {
+        return hasModes(file)
+                && Files.getPosixFilePermissions(file).stream()
+                        .anyMatch(permission -> !permission.name().startsWith("OWNER"));
+    }
+
+    private static boolean hasModes(Path file) {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    private static FileAttribute<?> mode(String permissions) {
+        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions));
+    }
+}
