@@ -9,15 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A containerd of our own: own root, state, socket and CNI folders; the machine's own one is not touched. */
 final class Containerd {
     static final String PAUSE_IMAGE = "localhost/pause:1";
 
     private static final String NAME = "containerd";
-    private static final Duration IMPORT_LIMIT = Duration.ofMinutes(5);
 
     private final Path root;
     private final Site site;
@@ -51,7 +48,10 @@ final class Containerd {
         });
     }
 
-    /** {@code restrict_oom_score_adj}: else runc says "can't get final child's PID from pipe: EOF" here. */
+    /**
+     * {@code restrict_oom_score_adj}: else runc says "can't get final child's PID from pipe: EOF" here. containerd 2 migrates
+     * this version of the format, and its NRI plugin would take the socket of the machine's own containerd.
+     */
     private String configuration() {
         return """
                 version = 2
@@ -60,6 +60,8 @@ final class Containerd {
                 disabled_plugins = ["io.containerd.internal.v1.opt"]
                 [grpc]
                   address = "%3$s"
+                [plugins."io.containerd.nri.v1.nri"]
+                  disable = true
                 [plugins."io.containerd.grpc.v1.cri"]
                   sandbox_image = "%4$s"
                   restrict_oom_score_adj = true
@@ -103,28 +105,8 @@ final class Containerd {
         if (known.isPresent()) {
             return known.get();
         }
-        String reference = importNow(tar, name);
+        String reference = new ImageImport(ctr().words()).run(tar.toString(), name);
         TextFile.write(memory, reference);
-        return reference;
-    }
-
-    private String importNow(Path tar, String name) {
-        String said = ctr("images", "import", "--digests", "--base-name", name, tar.toString())
-                .within(IMPORT_LIMIT)
-                .run();
-        Matcher reported =
-                Pattern.compile(Pattern.quote(name) + "@sha256:[0-9a-f]{64}").matcher(said);
-        if (!reported.find()) {
-            throw new ClusterTrouble(
-                    "containerd imported " + tar + " and named no digest: " + said,
-                    "Check that the file is one image as Jib or `docker save` writes it.");
-        }
-        String reference = reported.group();
-        if (!has(reference)) {
-            throw new ClusterTrouble(
-                    "containerd imported " + tar + " but knows no " + reference,
-                    "Run `./holdpoint dev down --purge` and try again; report it if it stays.");
-        }
         return reference;
     }
 

@@ -9,8 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.testcontainers.k3s.K3sContainer;
 import org.testcontainers.utility.DockerImageName;
 
@@ -41,6 +40,12 @@ public final class K3sCluster implements LocalCluster {
         private Box(int port) {
             super(DockerImageName.parse(IMAGE));
             addFixedExposedPort(port, API);
+            // As on the native cluster, pods reach the Git server on any port. The add-ons would only pull more images.
+            setCommand(Stream.concat(
+                            Stream.of(getCommandParts()),
+                            Stream.of("--disable-network-policy", "--disable=metrics-server,servicelb,local-storage"))
+                    .toArray(String[]::new));
+            withStartupTimeout(LIMIT);
         }
     }
 
@@ -73,7 +78,6 @@ public final class K3sCluster implements LocalCluster {
                     "k3s would end with this command, since Testcontainers may not reuse containers here",
                     "Set TESTCONTAINERS_REUSE_ENABLE=true, as the launcher does.");
         }
-        TextFile.secret(admin(), box.getKubeConfigYaml());
         fetch("client-ca.crt", "pki/ca.crt");
         fetch("client-ca.key", "pki/ca.key");
         fetch("server-ca.crt", "pki/server-ca.crt");
@@ -103,7 +107,7 @@ public final class K3sCluster implements LocalCluster {
                 .map(result -> Long.parseLong(result.output().strip()))
                 .orElse(0L);
         boolean ready = pid != 0
-                && Files.exists(admin())
+                && Files.exists(state.resolve("pki/server-ca.crt"))
                 && exec("kubectl", "get", "--raw", "/readyz").attempt().ok();
         return new ClusterStatus(ready, id.isEmpty() ? List.of() : List.of(new ClusterStatus.Part("k3s", pid)));
     }
@@ -115,11 +119,7 @@ public final class K3sCluster implements LocalCluster {
 
     @Override
     public Path adminKubeconfig() {
-        return admin();
-    }
-
-    private Path admin() {
-        return state.resolve("kubeconfigs/client-holdpoint-admin");
+        return kubeconfig(ClientIdentity.of("holdpoint-admin", "system:masters"));
     }
 
     @Override
@@ -157,17 +157,9 @@ public final class K3sCluster implements LocalCluster {
     public String importImage(Path tar, String image) {
         String inside = "/tmp/" + tar.getFileName();
         docker("cp", tar.toString(), running() + ":" + inside).run();
-        String said = exec("ctr", "-n", "k8s.io", "images", "import", "--digests", "--base-name", image, inside)
-                .run();
+        String reference = new ImageImport(exec("ctr", "-n", "k8s.io").words()).run(inside, image);
         exec("rm", inside).run();
-        Matcher reported =
-                Pattern.compile(Pattern.quote(image) + "@sha256:[0-9a-f]{64}").matcher(said);
-        if (!reported.find()) {
-            throw new ClusterTrouble(
-                    "k3s imported " + tar + " and named no digest: " + said,
-                    "Check that the file is one image as Jib or `docker save` writes it.");
-        }
-        return reported.group();
+        return reference;
     }
 
     @Override

@@ -60,10 +60,12 @@ public final class DemoCommand implements Callable<Integer> {
         Progress progress = new Progress(System.err, cache);
         Providers providers = new Providers(root, cache, progress);
         if (providers.cluster(name, null).pods() instanceof Pods.DoNotRun(var reason)) {
+            // The next start must choose again, since Docker may run by then.
+            providers.forget(name);
             throw new ClusterTrouble(
                     "the demo needs real pods, and none run here: " + reason,
-                    "Run it as root on Linux, or where a container engine runs privileged containers."
-                            + " `./holdpoint check` and the tests work without.");
+                    "Run it on Linux, as root or as a user of Docker Engine. `./holdpoint review PLAN.json` works here,"
+                            + " and docs/start/demo.md shows the demo's output.");
         }
         Path kept = cache.folder("clusters", name).resolve("estate");
         if (fast) {

@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "dist",
         mixinStandardHelpOptions = true,
-        description = "Builds a release: the CLI archive, the image, the Helm chart, an SBOM and their checksums.",
+        description =
+                "Builds a release: the CLI archive for this machine, the portable one, the image, the Helm chart, an SBOM and their checksums.",
         footer = "Prints the files that it wrote. Without --to and --image, the image is one of them.")
 final class DistCommand implements Callable<Integer> {
     private static final Pattern BY_DIGEST = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._:/-]*@sha256:[0-9a-f]{64}");
@@ -47,6 +48,9 @@ final class DistCommand implements Callable<Integer> {
             description = "Builds no image. The archive and the chart name this one.")
     private String image;
 
+    @Option(names = "--portable", description = "Builds only the portable CLI archive, for any system with Java 21.")
+    private boolean portable;
+
     @Spec
     private CommandSpec spec;
 
@@ -55,8 +59,10 @@ final class DistCommand implements Callable<Integer> {
         ImageTarget target = target();
         Path root = Path.of(System.getProperty("holdpoint.root", "."));
         Cache cache = Cache.ofThisMachine();
-        ReleaseBuilder.Result result = new ReleaseBuilder(root, cache, new Progress(System.err, cache))
-                .build(target, out == null ? root.resolve("target/dist") : out);
+        ReleaseBuilder builder = new ReleaseBuilder(root, cache, new Progress(System.err, cache));
+        Path folder = out == null ? root.resolve("target/dist") : out;
+        ReleaseBuilder.Result result =
+                portable ? builder.buildPortable(Optional.ofNullable(image), folder) : builder.build(target, folder);
 
         PrintWriter files = spec.commandLine().getOut();
         result.files().forEach(files::println);
@@ -66,16 +72,21 @@ final class DistCommand implements Callable<Integer> {
                 .println(result.release()
                         .image()
                         .map(named -> "The release installs " + named)
-                        .orElse("The release names no image. Push the image file to a registry and pass its digest to"
-                                + " holdpoint init --image, or build the release with --to."));
+                        .orElse(
+                                portable
+                                        ? "The archive names no image, so holdpoint init needs --image."
+                                        : "The release names no image. Push the image file to a registry and pass its digest to"
+                                                + " holdpoint init --image, or build the release with --to."));
         return 0;
     }
 
     private ImageTarget target() {
         requireDigest("--base", base);
         requireDigest("--image", image);
-        if (image != null && (to != null || base != null)) {
-            throw new ParameterException(spec.commandLine(), "--image builds no image, so it excludes --to and --base");
+        if ((image != null || portable) && (to != null || base != null)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    (portable ? "--portable" : "--image") + " builds no image, so it excludes --to and --base");
         }
         if (image != null) {
             return new ImageTarget.Existing(image);

@@ -10,6 +10,7 @@ import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.image.Architecture;
 import dev.holdpoint.e2e.image.Images;
+import dev.holdpoint.e2e.image.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds the files of a release in a staging folder, so that a failed build leaves the output folder as it was. */
 public final class ReleaseBuilder {
@@ -47,10 +50,25 @@ public final class ReleaseBuilder {
     }
 
     public Result build(ImageTarget target, Path folder) {
+        if (!(target instanceof ImageTarget.Existing)) {
+            OperatingSystem.requireLinuxForImage();
+        }
+        return write(folder, staging -> stage(target, staging));
+    }
+
+    /** Builds only the portable archive, which needs neither Linux nor a conda client. */
+    public Result buildPortable(Optional<String> image, Path folder) {
+        return write(folder, staging -> {
+            ReleaseInfo release = new ReleaseInfo(ReleaseInfo.of(root, image).version(), image, Optional.empty());
+            return withChecksums(release, List.of(portable(release, sbom(staging), staging)), staging);
+        });
+    }
+
+    private static Result write(Path folder, Function<Path, Result> stage) {
         try {
             Path staging = Files.createTempDirectory(Files.createDirectories(folder.toAbsolutePath()), ".unfinished");
             try {
-                Result staged = stage(target, staging);
+                Result staged = stage.apply(staging);
                 List<Path> files = new ArrayList<>();
                 for (Path file : staged.files()) {
                     files.add(Files.move(file, folder.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE));
@@ -72,7 +90,7 @@ public final class ReleaseBuilder {
         Path tofu = tools.binary(GoTool.TOFU);
         ReleaseInfo unnamed = ReleaseInfo.of(root, Optional.empty());
 
-        Sbom sbom = progress.step("listing the libraries", () -> Sbom.ofJar(root, staging.resolve("maven")));
+        Sbom sbom = sbom(staging);
         sbom.addRuntime();
         sbom.addProgram(helm);
         sbom.addProgram(tofu);
@@ -102,9 +120,24 @@ public final class ReleaseBuilder {
         Path home = cli.assemble(release, staging);
         FileCopies.copy(licenses.resolve("libraries"), home.resolve("licenses/libraries"));
         files.add(cli.pack(home, staging));
+        files.add(portable(release, sbom, staging));
         files.add(ReleaseChart.pack(helm, home.resolve("charts/holdpoint"), release, staging));
-        files.add(TextFile.write(staging.resolve("SHA256SUMS"), checksums(files)));
-        return new Result(release, files);
+        return withChecksums(release, files, staging);
+    }
+
+    private Sbom sbom(Path staging) {
+        return progress.step("listing the libraries", () -> Sbom.ofJar(root, staging.resolve("maven")));
+    }
+
+    private Path portable(ReleaseInfo release, Sbom sbom, Path staging) {
+        return progress.step(
+                "packing the portable archive", () -> PortableArchive.write(root, release, sbom.libraries(), staging));
+    }
+
+    private static Result withChecksums(ReleaseInfo release, List<Path> files, Path staging) {
+        Path sums = TextFile.write(staging.resolve("SHA256SUMS"), checksums(files));
+        return new Result(
+                release, Stream.concat(files.stream(), Stream.of(sums)).toList());
     }
 
     /** In the format of {@code sha256sum}. */

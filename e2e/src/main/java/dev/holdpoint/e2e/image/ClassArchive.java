@@ -69,7 +69,10 @@ final class ClassArchive {
                     runtime,
                     flags,
                     List.of("-Xshare:off", "-XX:DumpLoadedClassList=" + classes, "-cp", copy.toString()),
-                    List.of(REHEARSAL, "all"));
+                    // The roles and run pods start programs of Linux, and run nowhere else.
+                    OperatingSystem.ofThisMachine() == OperatingSystem.LINUX
+                            ? List.of(REHEARSAL, "all")
+                            : List.of(REHEARSAL));
             addUnloaded(Path.of(classes), copy);
             java(
                     runtime,

@@ -23,6 +23,9 @@ import java.util.List;
  * @see <a href="https://github.com/moby/docker-image-spec">the image tar of docker save</a>
  */
 public final class DebianBase {
+    /** The line of /etc/passwd. Some programs refuse to run as a user whom no file names. */
+    static final String USER = "holdpoint:x:65532:65532::/tmp:/usr/sbin/nologin\n";
+
     private static final String SUITE = "bookworm";
     private static final List<String> NOT_NEEDED = List.of(
             "usr/share/doc",
@@ -43,19 +46,31 @@ public final class DebianBase {
         this.progress = progress;
     }
 
+    /** Whether it is in the cache, or this user can make it. */
+    boolean isAvailable() {
+        return Files.exists(file()) || canBeMade();
+    }
+
+    private static boolean canBeMade() {
+        return System.getProperty("user.name").equals("root")
+                && Command.of("debootstrap", "--version").attempt().ok();
+    }
+
+    private Path file() {
+        return cache.folder("images", "debian-" + SUITE + "-1").resolve("base.tar");
+    }
+
     public Path tar() {
-        Path folder = cache.folder("images", "debian-" + SUITE + "-1");
-        Path tar = folder.resolve("base.tar");
+        Path tar = file();
         if (!Files.exists(tar)) {
-            progress.step("making the base image with debootstrap", () -> make(folder, tar));
+            progress.step("making the base image with debootstrap", () -> make(tar.getParent(), tar));
         }
         return tar;
     }
 
     private static void make(Path folder, Path tar) {
         Path rootfs = folder.resolve("rootfs");
-        if (!System.getProperty("user.name").equals("root")
-                || !Command.of("debootstrap", "--version").attempt().ok()) {
+        if (!canBeMade()) {
             throw new ClusterTrouble(
                     "the default base image needs root and debootstrap",
                     "Install debootstrap and run the command as root, or name a base image with --base.");
@@ -98,13 +113,9 @@ public final class DebianBase {
         FileTree.delete(layer);
     }
 
-    /** Some programs refuse to run as a user whom no file names. */
     private static void addUser(Path rootfs) {
         try {
-            Files.writeString(
-                    rootfs.resolve("etc/passwd"),
-                    "holdpoint:x:65532:65532::/tmp:/usr/sbin/nologin\n",
-                    StandardOpenOption.APPEND);
+            Files.writeString(rootfs.resolve("etc/passwd"), USER, StandardOpenOption.APPEND);
             Files.writeString(rootfs.resolve("etc/group"), "holdpoint:x:65532:\n", StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

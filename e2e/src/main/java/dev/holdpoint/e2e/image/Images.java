@@ -4,7 +4,6 @@ import com.google.cloud.tools.jib.api.ImageReference;
 import com.google.cloud.tools.jib.api.Jib;
 import com.google.cloud.tools.jib.api.JibContainerBuilder;
 import com.google.cloud.tools.jib.api.TarImage;
-import com.google.cloud.tools.jib.api.buildplan.Platform;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClusterTrouble;
 import dev.holdpoint.e2e.cluster.Digest;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -62,15 +60,15 @@ public final class Images {
     /** Builds an image that has this folder as {@code /tools}, and returns its name by digest in the cluster. */
     public String importTools(LocalCluster cluster, Path tools, Path tar) {
         String name = "localhost/tools";
-        JibContainerBuilder image =
-                from(Optional.empty()).addFileEntriesLayer(Layers.tree("tools", tools, RunPaths.TOOLS));
+        JibContainerBuilder image = Jib.from(TarImage.at(RegistryBase.forLocalCluster(cache, progress)))
+                .addFileEntriesLayer(Layers.tree("tools", tools, RunPaths.TOOLS));
         new ImageOutput(cache).write(image, name, tar);
         return cluster.importImage(tar, name);
     }
 
     /** Tar of Holdpoint's image; only the jar's layer changes from build to build. */
     public Path holdpoint() {
-        Path base = new DebianBase(cache, progress).tar();
+        Path base = RegistryBase.forLocalCluster(cache, progress);
         Path tar = target(
                 "holdpoint",
                 Digest.of(jar(projectRoot)),
@@ -130,11 +128,9 @@ public final class Images {
     }
 
     private JibContainerBuilder from(Optional<String> base) {
+        OperatingSystem.requireLinuxForImage();
         return base.map(Registries::pinned)
-                .map(Registries::image)
-                .map(Jib::from)
-                // Java and the engine are this machine's; of an image for several processors Jib would take amd64.
-                .map(image -> image.setPlatforms(Set.of(new Platform(Architecture.ofThisMachine(), "linux"))))
+                .map(Registries::base)
                 .orElseGet(() -> Jib.from(TarImage.at(new DebianBase(cache, progress).tar())));
     }
 
@@ -173,7 +169,7 @@ public final class Images {
     }
 
     private Path tar(EngineProgram engine) {
-        Path base = new DebianBase(cache, progress).tar();
+        Path base = RegistryBase.forLocalCluster(cache, progress);
         Path tar = target(word(engine), Digest.of(engine.binary()), base.toString());
         String name = "localhost/" + word(engine);
         if (!Files.exists(tar)) {
@@ -206,6 +202,8 @@ public final class Images {
                 "-XX:+ExitOnOutOfMemoryError"));
         if (Runtime.version().feature() >= 25) {
             words.add("-XX:+UseCompactObjectHeaders");
+        }
+        if (Runtime.version().feature() >= 25 && OperatingSystem.ofThisMachine() == OperatingSystem.LINUX) {
             // Returns the compiler's and the collector's freed native memory to the operating system.
             words.add("-XX:TrimNativeHeapInterval=30000");
         }

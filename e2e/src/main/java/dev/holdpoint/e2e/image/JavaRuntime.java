@@ -6,11 +6,14 @@ import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.Progress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The part of this machine's JDK that the jar needs, cut out by jlink. Its files have the time that an image layer gives
@@ -33,6 +36,9 @@ public final class JavaRuntime {
             "jdk.unsupported",
             "jdk.zipfs");
 
+    /** Sources, the compiler's data, fonts, and class archives, of which the image has its own. */
+    private static final Pattern NOT_NEEDED = Pattern.compile("src\\.zip|ct\\.sym|.*\\.(ttf|jsa)");
+
     private final Cache cache;
     private final Progress progress;
 
@@ -50,11 +56,12 @@ public final class JavaRuntime {
         return folder;
     }
 
-    private static void link(Path folder) {
+    private void link(Path folder) {
+        Path jdk = Path.of(System.getProperty("java.home"));
         Path unfinished = folder.resolveSibling(folder.getFileName() + ".unfinished");
         FileTree.delete(unfinished);
-        Command.of(
-                        Path.of(System.getProperty("java.home"), "bin", "jlink").toString(),
+        Command jlink = Command.of(
+                        jdk.resolve("bin/jlink").toString(),
                         "--add-modules",
                         String.join(",", MODULES),
                         "--strip-debug",
@@ -62,14 +69,38 @@ public final class JavaRuntime {
                         "--no-header-files",
                         "--output",
                         unfinished.toString())
-                .within(Duration.ofMinutes(5))
-                .run();
+                .within(Duration.ofMinutes(5));
+        if (Files.isDirectory(jdk.resolve("jmods"))) {
+            jlink.run();
+        } else if (jlink.attempt() instanceof Command.Result(int exit, String output) && exit != 0) {
+            progress.say("this JDK has no jmods, so its whole runtime is copied, which is larger (jlink: "
+                    + output.strip() + ")");
+            FileTree.delete(unfinished);
+            copy(jdk, unfinished);
+        }
         FileTree.delete(unfinished.resolve("legal"));
         ImageTime.set(unfinished);
         try {
             Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot keep " + folder, e);
+        }
+    }
+
+    /** For a JDK such as conda-forge's. Links become copies, since they may lead out of the JDK. */
+    private static void copy(Path jdk, Path target) {
+        for (String part : List.of("bin/java", "conf", "lib", "release")) {
+            try (Stream<Path> all = Files.walk(jdk.resolve(part), FileVisitOption.FOLLOW_LINKS)) {
+                for (Path file : all.filter(Files::isRegularFile).toList()) {
+                    if (!NOT_NEEDED.matcher(file.getFileName().toString()).matches()) {
+                        Path copy = target.resolve(jdk.relativize(file));
+                        Files.createDirectories(copy.getParent());
+                        Files.copy(file, copy);
+                    }
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot copy " + jdk.resolve(part), e);
+            }
         }
     }
 }

@@ -36,7 +36,7 @@ public final class ProviderImage {
     }
 
     private Path tar(ProviderPackage provider, String h1) {
-        Path base = new DebianBase(cache, progress).tar();
+        Path base = RegistryBase.forLocalCluster(cache, progress);
         String key = Digest.of(h1 + "\n" + base).substring(0, 16);
         Path tar = cache.folder("images").resolve("provider-aws-" + key + ".tar");
         if (!Files.exists(tar)) {

@@ -2,9 +2,13 @@ package dev.holdpoint.e2e.image;
 
 import com.google.cloud.tools.jib.api.ImageReference;
 import com.google.cloud.tools.jib.api.InvalidImageReferenceException;
+import com.google.cloud.tools.jib.api.Jib;
+import com.google.cloud.tools.jib.api.JibContainerBuilder;
 import com.google.cloud.tools.jib.api.RegistryImage;
+import com.google.cloud.tools.jib.api.buildplan.Platform;
 import com.google.cloud.tools.jib.frontend.CredentialRetrieverFactory;
 import dev.holdpoint.e2e.cluster.ClusterTrouble;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Images in registries, named as {@code docker pull} names them, with the credentials that a login left. */
@@ -40,6 +44,11 @@ final class Registries {
         return RegistryImage.named(reference)
                 .addCredentialRetriever(credentials.dockerConfig())
                 .addCredentialRetriever(credentials.wellKnownCredentialHelpers());
+    }
+
+    /** Java and the engine are this machine's. Of an image for several processors, Jib would take amd64. */
+    static JibContainerBuilder base(ImageReference reference) {
+        return Jib.from(image(reference)).setPlatforms(Set.of(new Platform(Architecture.ofThisMachine(), "linux")));
     }
 
     /** Only a registry on this machine may speak without TLS. */

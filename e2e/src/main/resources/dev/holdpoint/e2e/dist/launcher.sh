@@ -2,14 +2,19 @@
 # Starts the Holdpoint CLI on the Java runtime of its archive. A link to this file from a folder of the PATH works.
 set -eu
 
-# The runtime's ELF interpreter is missing on macOS, on other processors and with musl.
+# The runtime's dynamic loader is missing on another system, on other processors under Linux, and with musl.
 if [ ! -e '@LOADER@' ]; then
-  echo "holdpoint: this archive needs Linux with glibc on @ARCHITECTURE@; on this machine, use ./holdpoint in a clone" >&2
+  echo "holdpoint: this archive needs @PLATFORM@; take the archive for this machine, or the portable one" >&2
   exit 6
 fi
 
-script="$(readlink -f "$0")"
-home="${script%/*/*}"
+# macOS before 12.3 has no readlink -f.
+case "$0" in */*) script="$0" ;; *) script="./$0" ;; esac
+while [ -L "$script" ]; do
+  target="$(readlink "$script")"
+  case "$target" in /*) script="$target" ;; *) script="${script%/*}/$target" ;; esac
+done
+home="$(CDPATH='' cd -P "${script%/*}/.." && pwd -P)"
 if [ ! -x "$home/runtime/bin/java" ]; then
   echo "holdpoint: $home/runtime/bin/java is missing; keep the unpacked archive together, and link to bin/holdpoint instead of copying it" >&2
   exit 6

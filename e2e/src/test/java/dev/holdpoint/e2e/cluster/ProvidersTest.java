@@ -68,6 +68,13 @@ class ProvidersTest {
     }
 
     @Test
+    void dockers_gateway_must_be_an_address_of_this_machine() {
+        assertThat(ContainerEngine.hasAddress("fd00::1 127.0.0.1 \n")).isTrue();
+        assertThat(ContainerEngine.hasAddress("192.0.2.1 \n")).isFalse();
+        assertThat(ContainerEngine.hasAddress("\n")).isFalse();
+    }
+
+    @Test
     void a_person_types_native_or_k3s() {
         var line = new CommandLine(new Words());
         line.parseArgs("--cluster=native");

@@ -99,6 +99,7 @@ class LauncherTest {
     @CsvSource({
         "--image=holdpoint:1, --image must be NAME@sha256:DIGEST",
         "--base=debian, --base must be NAME@sha256:DIGEST",
+        "--portable --to=registry.example/holdpoint, --portable builds no image",
         "--to=registry.example/holdpoint --image=holdpoint@sha256:DIGEST, excludes --to"
     })
     void dist_refuses_bad_options_before_it_builds(String words, String message) {

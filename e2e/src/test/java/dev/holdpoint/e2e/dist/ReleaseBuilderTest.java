@@ -52,9 +52,11 @@ class ReleaseBuilderTest {
         ReleaseBuilder.Result result = builder.build(new ImageTarget.Archive(Optional.empty()), out);
 
         String name = result.release().name();
-        assertThat(out.toFile().list()).hasSize(6).contains("notes.txt");
+        assertThat(out.toFile().list()).hasSize(7).contains("notes.txt");
         assertThat(run("sha256sum", "--check", "--strict", "SHA256SUMS").lines())
-                .hasSize(4);
+                .hasSize(5);
+        assertThat(run("unzip", "-l", name + "-portable.zip"))
+                .contains(name + "/bin/holdpoint.cmd", "/licenses/libraries/jackson-databind-");
         String image = result.files().get(1).toString();
         assertThat(run("tar", "-xOf", image, "manifest.json"))
                 .contains("holdpoint:" + result.release().version());

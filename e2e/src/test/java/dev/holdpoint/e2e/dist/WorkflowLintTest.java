@@ -58,7 +58,7 @@ class WorkflowLintTest {
     }
 
     @Test
-    void the_release_workflow_and_the_documented_example_pass() {
+    void the_workflows_and_the_documented_example_pass() {
         assertThat(lintWith(example())).isEqualTo(CLEAN);
     }
 
@@ -75,7 +75,8 @@ class WorkflowLintTest {
                                 shellcheck,
                                 ".github/actions/check/check.sh",
                                 ".github/actions/check/install.sh",
-                                "e2e/src/main/resources/dev/holdpoint/e2e/dist/launcher.sh")
+                                "e2e/src/main/resources/dev/holdpoint/e2e/dist/launcher.sh",
+                                "e2e/src/main/resources/dev/holdpoint/e2e/dist/portable.sh")
                         .in(ROOT)
                         .attempt())
                 .isEqualTo(CLEAN);
