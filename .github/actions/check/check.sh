@@ -59,7 +59,7 @@ write() {
   [ "$again" = "$status" ] || finish 2 error "A report could not be written; see the log."
 }
 
-review="$(mktemp "$RUNNER_TEMP/holdpoint-review-XXXXXX.md")"
+review="$(mktemp -d "$RUNNER_TEMP/holdpoint-review-XXXXXX")/review.md"
 write "$review" review
 [ -z "$INPUT_SARIF" ] || write "$INPUT_SARIF" check -o sarif
 cat "$review" >>"$GITHUB_STEP_SUMMARY"

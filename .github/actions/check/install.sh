@@ -12,6 +12,11 @@ download() {
     fail "cannot download $1; check the inputs version and release-url"
 }
 
+# macOS has shasum, and bash 3.2.
+sha256() {
+  if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi | cut -c1-64
+}
+
 source="$(cd "$GITHUB_ACTION_PATH/../../.." && pwd)"
 version="${INPUT_VERSION#v}"
 [ -n "$version" ] || version="$(sed -n '/<version>/{s|.*<version>\(.*\)</version>.*|\1|p;q;}' "$source/pom.xml")"
@@ -26,13 +31,15 @@ fi
 case "$(uname -sm)" in
   'Linux x86_64') archive="holdpoint-$version-linux-amd64.tar.gz" ;;
   'Linux aarch64') archive="holdpoint-$version-linux-arm64.tar.gz" ;;
-  *) fail "this action needs a Linux runner" ;;
+  'Darwin x86_64') archive="holdpoint-$version-darwin-amd64.tar.gz" ;;
+  'Darwin arm64') archive="holdpoint-$version-darwin-arm64.tar.gz" ;;
+  *) fail "this action needs a Linux or macOS runner" ;;
 esac
 url="${INPUT_RELEASE_URL:-$GITHUB_SERVER_URL/${ACTION_REPOSITORY:-$GITHUB_REPOSITORY}/releases/download/v$version}"
 url="${url%/}"
 
 # A job that checks several plans downloads once.
-folder="$RUNNER_TEMP/holdpoint-$(sha256sum <<<"$url/$archive $INPUT_SHA256" | cut -c1-16)"
+folder="$RUNNER_TEMP/holdpoint-$(sha256 <<<"$url/$archive $INPUT_SHA256" | cut -c1-16)"
 if [ ! -d "$folder" ]; then
   unfinished="$(mktemp -d "$folder.XXXXXX")"
   trap 'rm -rf "$unfinished"' EXIT
@@ -43,8 +50,8 @@ if [ ! -d "$folder" ]; then
     [ -n "$expected" ] || fail "the release has no $archive"
   fi
   download "$archive"
-  found="$(sha256sum <"$unfinished/$archive" | cut -c1-64)"
-  [ "$found" = "${expected,,}" ] || fail "$archive has the SHA-256 $found, expected $expected; nothing was run"
+  found="$(sha256 <"$unfinished/$archive")"
+  [ "$found" = "$(tr A-F a-f <<<"$expected")" ] || fail "$archive has the SHA-256 $found, expected $expected; nothing was run"
   tar -xzf "$unfinished/$archive" -C "$unfinished"
   mv "$unfinished/holdpoint-$version" "$folder"
 fi
