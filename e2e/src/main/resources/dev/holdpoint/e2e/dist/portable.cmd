@@ -2,7 +2,7 @@
 rem Starts the Holdpoint CLI on this machine's Java 21 or newer. Add this folder to the PATH.
 rem No path stands inside a block, because a ")" in it, as in "Program Files (x86)", would end the block.
 setlocal DisableDelayedExpansion
-for %%F in ("%~dp0..") do set "holdpoint_folder=%%~fF"
+call :locate
 if not exist "%holdpoint_folder%\lib\holdpoint.jar" goto incomplete
 
 set "holdpoint_java="
@@ -30,6 +30,11 @@ exit /b 6
 :incomplete
 >&2 echo holdpoint: lib\holdpoint.jar is missing; keep the unpacked archive together, and add its bin folder to the PATH
 exit /b 6
+
+:locate
+rem Outside a subroutine, cmd reports the current folder for a batch file that was named in quotes.
+for %%F in ("%~dp0..") do set "holdpoint_folder=%%~fF"
+exit /b
 
 :use_java
 rem Takes holdpoint_try if it is new enough. The release file beside it answers faster than the program does.
