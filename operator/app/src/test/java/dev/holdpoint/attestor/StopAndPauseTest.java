@@ -97,7 +97,9 @@ class StopAndPauseTest {
         shop.attest();
         assertThat(gate.stopRequest()).isEqualTo(StopRequest.KILL);
 
-        gate.finish(new ApplyOutcome.PartlyDone("exit code 137", 0, 0, List.of()));
+        gate.finish(new ApplyOutcome.PartlyDone("exit code 137", 0, 0, List.of("aws_sqs_queue.jobs")));
+        assertThat(shop.change().getStatus().outcome.message)
+                .contains("aws_sqs_queue.jobs may exist without being in the state");
         assertThat(shop.state().lock()).isEmpty();
         assertThat(comment()).contains("**Stopped**", "ada killed the engine");
         assertThat(history().stops(ShopWorld.UID))

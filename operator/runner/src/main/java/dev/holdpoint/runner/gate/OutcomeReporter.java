@@ -120,9 +120,8 @@ final class OutcomeReporter {
             case ApplyOutcome.PartlyDone partly -> {
                 status.result = OutcomeResult.PartlyDone;
                 boolean moved = partly.serialAfter() > partly.serialBefore();
-                status.message =
-                        "partly applied: " + partly.why() + (moved ? "; the state records the applied part" : "")
-                                + next(partly.orphans().size());
+                status.message = "partly applied: " + partly.why()
+                        + (moved ? "; the state records the applied part" : "") + next(partly.orphans());
                 status.orphans = partly.orphans().isEmpty() ? null : named(partly.orphans());
                 yield Phase.Failed;
             }
@@ -135,13 +134,17 @@ final class OutcomeReporter {
     }
 
     /** What exists and stands in no state would be built a second time by whoever just goes on. */
-    private static String next(int orphans) {
-        return orphans == 0
-                ? "; plan again to finish it, or revert the edits"
-                : "; " + (orphans == 1 ? "1 resource may exist" : orphans + " resources may exist")
-                        + " outside the state" + (orphans > MAX_ORPHANS ? ", the first " + MAX_ORPHANS : "")
-                        + " named in status.outcome.orphans: check whether they exist, and import or remove them before a"
-                        + " new change creates them again";
+    private static String next(List<String> orphans) {
+        if (orphans.isEmpty()) {
+            return "; plan again to finish it, or revert the edits";
+        }
+        String first = named(orphans).getFirst();
+        return orphans.size() == 1
+                ? "; " + first
+                        + " may exist without being in the state. If it does, import or delete it before you plan again"
+                : "; " + first + " and " + (orphans.size() - 1)
+                        + " more may exist without being in the state; see status.outcome.orphans."
+                        + " Import or delete those that do before you plan again";
     }
 
     private static List<String> named(List<String> orphans) {
