@@ -29,6 +29,9 @@ public final class ChangeStatus {
     @JsonPropertyDescription("Name of the stack.")
     public String stack;
 
+    @JsonPropertyDescription("True if the stack only observes, so that this round's review is advice.")
+    public Boolean observed;
+
     @Size(max = 64)
     @JsonPropertyDescription("Planned effects, as +create ~update -delete.")
     public String summary;

@@ -19,6 +19,10 @@ import java.util.List;
         value = "!has(self.moduleDownloads) || has(self.capabilities)",
         message =
                 "holdpoint/S1: moduleDownloads needs capabilities, so that a person allows each new module source; add capabilities")
+@ValidationRule(
+        value = "!has(self.observe) || has(self.capabilities)",
+        message =
+                "holdpoint/S1: observe needs capabilities, so that the base branch does not count as reviewed; add capabilities")
 public final class StackSpec {
     @Required
     @Min(1)
@@ -181,4 +185,13 @@ public final class StackSpec {
     @JsonPropertyDescription("Where the stack's state was before Holdpoint, such as a file or a backend's address."
             + " While Holdpoint stores no state for the stack, it plans only a state import.")
     public String existingState;
+
+    @JsonPropertyDescription(
+            "Makes the stack only plan, against the state in this backend. Reviews are advice, and nothing is approved, applied or merged.")
+    public ObserveSpec observe;
+
+    /** Whether the stack only plans. */
+    public boolean observes() {
+        return observe != null;
+    }
 }

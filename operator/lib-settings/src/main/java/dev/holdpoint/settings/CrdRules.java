@@ -69,6 +69,9 @@ final class CrdRules {
                     "!has(self.moduleDownloads) || has(self.capabilities)",
                     self -> !self.hasNonNull("moduleDownloads") || self.hasNonNull("capabilities")),
             Map.entry(
+                    "!has(self.observe) || has(self.capabilities)",
+                    self -> !self.hasNonNull("observe") || self.hasNonNull("capabilities")),
+            Map.entry(
                     "has(self.addresses) || has(self.types) || has(self.holds)",
                     self -> self.hasNonNull("addresses") || self.hasNonNull("types") || self.hasNonNull("holds")));
 

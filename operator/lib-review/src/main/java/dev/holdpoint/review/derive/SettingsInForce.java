@@ -7,6 +7,7 @@ import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.digest.Sha256;
@@ -42,6 +43,15 @@ public record SettingsInForce(
     /** The approvals that a plan of this tier needs before it is applied. */
     public Quorum toApply(Tier tier) {
         return roster.effective(Quorums.toApply(tier, policySpecs()));
+    }
+
+    /** Whether the stack only plans, so that its reviews are advice. */
+    public boolean observes() {
+        return stack.getSpec().observes();
+    }
+
+    public StackMode mode() {
+        return observes() ? StackMode.OBSERVE : StackMode.ENFORCE;
     }
 
     /** Whether changes get pull requests. */
