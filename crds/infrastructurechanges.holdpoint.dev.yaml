@@ -183,6 +183,9 @@ spec:
                   pullRequest:
                     description: An ordinary pull request. Set by the operator.
                     properties:
+                      advice:
+                        description: True if the change was created while its stack only observed. Holdpoint pushes nothing to such a pull request.
+                        type: boolean
                       allowedBy:
                         description: "Forge id of the approver who allowed this commit to be planned. Needed for a fork, and for an author or pusher who is not on the roster."
                         minimum: 1.0
@@ -559,11 +562,13 @@ spec:
                       - AwaitingApproval
                       - Expired
                       - Failed
+                      - Merged
                       - Open
                       - Pending
                       - Planning
                       - Refused
                       - Rejected
+                      - Reviewed
                       - Superseded
                       - Withdrawn
                       type: string
@@ -583,6 +588,9 @@ spec:
                 description: Who must act next.
                 maxLength: 64
                 type: string
+              observed:
+                description: "True if the stack only observes, so that this round's review is advice."
+                type: boolean
               observedGeneration:
                 description: The generation that this status describes.
                 type: integer
@@ -723,11 +731,13 @@ spec:
                 - AwaitingApproval
                 - Expired
                 - Failed
+                - Merged
                 - Open
                 - Pending
                 - Planning
                 - Refused
                 - Rejected
+                - Reviewed
                 - Superseded
                 - Withdrawn
                 type: string
@@ -1363,7 +1373,7 @@ spec:
           rule: self.spec.title == oldSelf.spec.title && self.spec.reasoning == oldSelf.spec.reasoning && self.spec.stacks == oldSelf.spec.stacks && has(self.spec.baseBranch) == has(oldSelf.spec.baseBranch) && (!has(self.spec.baseBranch) || self.spec.baseBranch == oldSelf.spec.baseBranch) && self.spec.source == oldSelf.spec.source && has(self.spec.replace) == has(oldSelf.spec.replace) && (!has(self.spec.replace) || self.spec.replace == oldSelf.spec.replace) && has(self.spec.intent) == has(oldSelf.spec.intent) && (!has(self.spec.intent) || self.spec.intent == oldSelf.spec.intent) && self.spec.requester == oldSelf.spec.requester && has(self.spec.supersedes) == has(oldSelf.spec.supersedes) && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes) && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal) && self.spec.withdrawal == oldSelf.spec.withdrawal))
           reason: FieldValueForbidden
         - message: "holdpoint/F2: this phase does not follow the one before; Holdpoint itself moves a change, see its message"
-          rule: "!has(self.status) || !has(self.status.phase) ? (!has(oldSelf.status) || !has(oldSelf.status.phase)) : (!has(oldSelf.status) || !has(oldSelf.status.phase)) ? self.status.phase == 'Pending' : self.status.phase == oldSelf.status.phase || self.status.phase in {'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired'],'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired'],'Planning': ['AwaitingApproval', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired'],'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired'],'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired'],'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired'],'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired'],'Applying': ['Applied', 'Failed'],'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': []}[oldSelf.status.phase]"
+          rule: "!has(self.status) || !has(self.status.phase) ? (!has(oldSelf.status) || !has(oldSelf.status.phase)) : (!has(oldSelf.status) || !has(oldSelf.status.phase)) ? self.status.phase == 'Pending' : self.status.phase == oldSelf.status.phase || self.status.phase in {'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Planning': ['AwaitingApproval', 'Reviewed', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Reviewed': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Applying': ['Applied', 'Failed'],'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': [], 'Merged': []}[oldSelf.status.phase]"
           reason: FieldValueForbidden
         - message: "holdpoint/F2: rounds only rise; Holdpoint itself begins the next one"
           rule: '!has(oldSelf.status) || !has(oldSelf.status.round) || (has(self.status) && has(self.status.round) && self.status.round >= oldSelf.status.round)'

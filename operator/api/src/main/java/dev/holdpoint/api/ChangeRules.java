@@ -33,15 +33,16 @@ final class ChangeRules {
             + " ? (!has(oldSelf.status) || !has(oldSelf.status.phase))"
             + " : (!has(oldSelf.status) || !has(oldSelf.status.phase)) ? self.status.phase == 'Pending'"
             + " : self.status.phase == oldSelf.status.phase || self.status.phase in {"
-            + "'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired'],"
-            + "'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired'],"
-            + "'Planning': ['AwaitingApproval', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired'],"
-            + "'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired'],"
-            + "'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired'],"
-            + "'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired'],"
-            + "'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired'],"
+            + "'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
+            + "'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
+            + "'Planning': ['AwaitingApproval', 'Reviewed', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
+            + "'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
+            + "'Reviewed': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
+            + "'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
+            + "'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
+            + "'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
             + "'Applying': ['Applied', 'Failed'],"
-            + "'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': []}[oldSelf.status.phase]";
+            + "'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': [], 'Merged': []}[oldSelf.status.phase]";
 
     /** F2: rounds only rise; Holdpoint itself begins the next one. */
     static final String ROUND_RISES = "!has(oldSelf.status) || !has(oldSelf.status.round)"

@@ -27,5 +27,9 @@ public enum Phase {
     /** Replaced by a newer change; an end. */
     Superseded,
     /** Nobody decided in time; an end. */
-    Expired
+    Expired,
+    /** The stack only observes, and the review is published as advice. No approval can follow. */
+    Reviewed,
+    /** The team merged the edits of a stack that only observes; an end. */
+    Merged
 }

@@ -69,4 +69,8 @@ public final class PullRequestSource {
     @JsonPropertyDescription(
             "Set if the pull request belongs to an agent's change that was split into one change per stack.")
     public ParentChange parent;
+
+    @JsonPropertyDescription(
+            "True if the change was created while its stack only observed. Holdpoint pushes nothing to such a pull request.")
+    public Boolean advice;
 }

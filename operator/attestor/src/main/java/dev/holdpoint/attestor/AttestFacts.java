@@ -1,6 +1,7 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.BallotView;
@@ -37,6 +38,7 @@ final class AttestFacts {
     boolean unmerged;
     LazyFact<Optional<Hold>> groupHold = new LazyFact<>(Optional::empty);
     StopView stop = StopView.none();
+    StackMode mode = StackMode.ENFORCE;
 
     AttestFacts(FlowPhase stage, int round, SettingsStanding settings) {
         this.stage = stage;
@@ -70,6 +72,7 @@ final class AttestFacts {
                 mergedSeen,
                 unmerged,
                 groupHold,
-                stop);
+                stop,
+                mode);
     }
 }

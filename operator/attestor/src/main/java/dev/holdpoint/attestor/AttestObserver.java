@@ -73,7 +73,7 @@ final class AttestObserver {
             reviews.forget(change);
         }
         return switch (stage) {
-            case NEW, PENDING, OPEN, PLANNING -> early(change, stage);
+            case NEW, PENDING, OPEN, PLANNING, REVIEWED -> early(change, stage);
             case REFUSED,
                     REJECTED,
                     AWAITING_APPROVAL,
@@ -82,6 +82,7 @@ final class AttestObserver {
                     APPLIED,
                     FAILED,
                     WITHDRAWN,
+                    MERGED,
                     SUPERSEDED,
                     EXPIRED ->
                 switch (contextLoader.of(change)) {
@@ -139,6 +140,7 @@ final class AttestObserver {
                 stage,
                 round,
                 new SettingsStanding.InForce(context.settings().digest().hex()));
+        facts.mode = context.settings().mode();
         Optional<InfrastructurePlan> plan = ports.plans().find(context.uid(), round);
         Optional<Sha256> digest = plan.map(p -> Sha256.parse(p.getSpec().digest));
         facts.order = digest.flatMap(d -> context.history().order(context.uid(), round, d));

@@ -202,9 +202,9 @@ final class AttestRole implements Role {
                         ? RequeueIntervals.RUNNING
                         : RequeueIntervals.IDLE;
             case APPROVED, APPLYING -> RequeueIntervals.RUNNING;
-            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED ->
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
                 isOver(all) ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
-            case NEW, PENDING, OPEN, PLANNING, REFUSED -> RequeueIntervals.IDLE;
+            case NEW, PENDING, OPEN, PLANNING, REFUSED, REVIEWED -> RequeueIntervals.IDLE;
         };
     }
 

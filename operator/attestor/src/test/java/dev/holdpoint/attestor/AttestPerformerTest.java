@@ -10,6 +10,7 @@ import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanSpec;
+import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.RoundFacts;
@@ -312,7 +313,8 @@ class AttestPerformerTest {
                 false,
                 false,
                 new LazyFact<>(Optional::empty),
-                StopView.none());
+                StopView.none(),
+                StackMode.ENFORCE);
     }
 
     private OutcomeStatus failed(ApplyRun run, FlowPhase stage) {

@@ -6,6 +6,7 @@ import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.AttestStep;
@@ -74,7 +75,8 @@ class LastLookTest {
                 true,
                 false,
                 new LazyFact<>(Optional::empty),
-                StopView.none());
+                StopView.none(),
+                StackMode.ENFORCE);
         AttestorObservation seen = new AttestorObservation(
                 snapshot,
                 change,

@@ -8,6 +8,7 @@ import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.BallotView;
@@ -97,7 +98,8 @@ class RecordedStateTest {
                 false,
                 false,
                 new LazyFact<>(Optional::empty),
-                StopView.none());
+                StopView.none(),
+                StackMode.ENFORCE);
     }
 
     /** A pod that boasts of a serial that is not there would keep its stack from ever going on. */

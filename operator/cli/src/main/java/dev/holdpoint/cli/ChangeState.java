@@ -21,11 +21,12 @@ public final class ChangeState {
                 : change.getStatus().phase;
     }
 
-    /** Whether the change can still be applied as it is, or has been. */
+    /** Whether the change can still be applied as it is, or has been. On a stack that observes, that is up to the team. */
     public static boolean isOpen(InfrastructureChange change) {
         return change.getSpec().withdrawal == null
                 && switch (phase(change)) {
-                    case Pending, Open, Planning, AwaitingApproval, Approved, Applying, Applied -> true;
+                    case Pending, Open, Planning, AwaitingApproval, Approved, Applying, Applied, Reviewed, Merged ->
+                        true;
                     case Refused, Rejected, Failed, Withdrawn, Superseded, Expired -> false;
                 };
     }

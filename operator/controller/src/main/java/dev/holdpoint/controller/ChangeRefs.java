@@ -6,7 +6,9 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.context.AllowedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.edits.OnBase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,15 +50,27 @@ final class ChangeRefs {
     /** Branches and tags are deleted apart, because a forge may protect all tags. */
     static Outcome delete(ChangeContext context, SshSigner operator, Instant now) {
         List<String> branches = branches(context, operator);
+        Stream<RefMove> deletions = (branches.isEmpty() ? context.refs().below(context.tagPrefix()) : branches)
+                .stream().map(ref -> new RefMove(ref, context.refs().at(ref), Optional.empty()));
+        // One push does both, so a change advances the baseline exactly once.
         Outcome outcome = push(
                 context,
-                (branches.isEmpty() ? context.refs().below(context.tagPrefix()) : branches)
-                        .stream()
-                                .map(ref -> new RefMove(ref, context.refs().at(ref), Optional.empty()))
-                                .toList());
+                Stream.concat(deletions, baseline(context, operator, now).stream())
+                        .toList());
         return outcome.trouble()
                 .map(why -> Outcome.awaits(Actor.PLATFORM, why, now.plus(AFTER_REFUSAL)))
                 .orElse(outcome);
+    }
+
+    private static Optional<RefMove> baseline(ChangeContext context, SshSigner operator, Instant now) {
+        return Optional.of(context)
+                .filter(AllowedCommit::isDue)
+                .map(it -> AllowedCommit.advance(
+                        context,
+                        OnBase.since(context, context.change().getStatus().branch.changeCommit)
+                                .orElseGet(context::baseHead),
+                        operator,
+                        now));
     }
 
     static Outcome push(ChangeContext context, List<RefMove> moves) {

@@ -1,5 +1,6 @@
 package dev.holdpoint.controller;
 
+import dev.holdpoint.api.BranchStatus;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
@@ -157,6 +158,7 @@ final class ControllerObserver {
             // A newly pushed version gets its findings in a new round.
             facts.source = new SourceStatus.Unbuilt();
         }
+        facts.merged = context.settings().observes() && isMergedInGit(context);
         facts.unrecordedRefusal =
                 stage == FlowPhase.REFUSED && !context.history().refused(context.uid(), round);
         Optional<InfrastructurePlan> plan = ports.plans().find(context.uid(), round);
@@ -259,6 +261,12 @@ final class ControllerObserver {
                                         .isPresent())
                         .isEmpty())
                 .toList();
+    }
+
+    /** Git may show the team's merge before the forge does, and there may be no forge. */
+    private static boolean isMergedInGit(ChangeContext context) {
+        BranchStatus branch = context.change().getStatus().branch;
+        return branch != null && !context.baseHead().equals(branch.base) && OnBase.holds(context, branch.changeCommit);
     }
 
     private static boolean onBase(ChangeContext context, ChangeStatus status) {

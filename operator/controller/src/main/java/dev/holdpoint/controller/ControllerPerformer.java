@@ -107,6 +107,14 @@ final class ControllerPerformer {
                     PlanReport.write(s, seen);
                 });
             }
+            case Step.MarkReviewed mark -> {
+                expectAnother(seen, false);
+                yield Outcome.status(s -> {
+                    s.phase = Phase.Reviewed;
+                    PlanReport.write(s, seen);
+                    s.approvals = null;
+                });
+            }
             case Step.Refuse refuse -> {
                 expectAnother(seen, true);
                 yield Outcome.status(s -> {

@@ -3,6 +3,7 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.BranchStatus;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.ControllerSnapshot;
@@ -97,6 +98,10 @@ final class ControllerRole implements Role {
         return reporter.report(change, next, message, status -> {
             branch(status, change, seen);
             merged(status, seen);
+            if (!now.stage().isEnd()) {
+                boolean applying = !(now.apply() instanceof ApplyRun.NotStarted);
+                status.observed = (now.mode() == StackMode.OBSERVE && !applying) ? true : null;
+            }
             status.queue = turns.status(change).orElse(null);
             status.obstacle = decision.obstacle().map(Phases::obstacle).orElse(null);
             if (decision.step() instanceof Step.StartPlan || decision.step() instanceof Step.AwaitPermission) {
@@ -195,12 +200,12 @@ final class ControllerRole implements Role {
             case APPROVED ->
                 seen.lane() instanceof QueuePosition.Busy ? RequeueIntervals.QUEUED : RequeueIntervals.RUNNING;
             // The entry that records it wakes it.
-            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED ->
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
                 !seen.recorded()
                         ? RequeueIntervals.IDLE
                         : seen.cleaned() ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
             case NEW, PENDING, OPEN -> RequeueIntervals.QUEUED;
-            case REFUSED, AWAITING_APPROVAL, REJECTED -> RequeueIntervals.IDLE;
+            case REFUSED, AWAITING_APPROVAL, REJECTED, REVIEWED -> RequeueIntervals.IDLE;
         };
     }
 

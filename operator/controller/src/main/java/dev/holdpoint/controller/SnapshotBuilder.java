@@ -5,6 +5,8 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
+import dev.holdpoint.controller.pullrequest.HandMerges;
+import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.ControllerSnapshot;
@@ -75,7 +77,8 @@ final class SnapshotBuilder {
         if (status == null || (status.plan != null && stage == FlowPhase.PLANNING)) {
             return Optional.empty();
         }
-        return status.plan == null || status.plan.expires == null
+        // Advice has no approvals that could expire.
+        return status.plan == null || status.plan.expires == null || Boolean.TRUE.equals(status.observed)
                 ? Optional.of(Instant.parse(change.getMetadata().getCreationTimestamp())
                         .plus(UNPLANNED))
                 : Optional.of(Instant.parse(status.plan.expires));
@@ -119,7 +122,7 @@ final class SnapshotBuilder {
                 lane,
                 stateImport,
                 apply,
-                merged,
+                merged || HandMerges.isMergedByTeam(change),
                 cleaned,
                 recorded,
                 rejected,
@@ -130,6 +133,13 @@ final class SnapshotBuilder {
                 group,
                 new LazyFact<>(() -> gate.get().filter(CapabilityGate::isClosed).map(CapabilityGate::waiting)),
                 unplannedMembers,
-                turn);
+                turn,
+                mode(status));
+    }
+
+    /** Without settings, a change can only wait or end. */
+    private StackMode mode(ChangeStatus status) {
+        return context.map(it -> it.settings().mode())
+                .orElse(status != null && Boolean.TRUE.equals(status.observed) ? StackMode.OBSERVE : StackMode.ENFORCE);
     }
 }

@@ -65,6 +65,7 @@ final class StackQueue {
     ImportStatus stateImport(ChangeContext context) {
         StackSpec stack = context.settings().stack().getSpec();
         if (stack.existingState == null
+                || stack.observes()
                 || ChangeOperation.of(context.change()).storesState()
                 || new StateView(context.state()).current().isPresent()) {
             return new ImportStatus.NotNeeded();

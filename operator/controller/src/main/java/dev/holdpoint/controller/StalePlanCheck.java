@@ -36,7 +36,11 @@ record StalePlanCheck(RoundReader rounds) {
             boolean same = RoundReader.inputs(context, branch.standing().get(), plan.get())
                     .hex()
                     .equals(plan.get().getSpec().inputs);
-            return same ? rounds.upstreams(context, plan.get()) : Basis.changed("the plan's inputs have changed");
+            if (!same) {
+                return Basis.changed("the plan's inputs have changed");
+            }
+            // The run of an observing stack read its states itself, and nothing here knows whether they have changed.
+            return context.settings().observes() ? basis : rounds.upstreams(context, plan.get());
         }
         return basis;
     }

@@ -54,8 +54,9 @@ public record ChangeObservation(
     /** Whether it has come to an end, which no change ever leaves. */
     public boolean hasEnded() {
         return phase.filter(it -> switch (it) {
-                    case Applied, Failed, Withdrawn, Superseded, Expired -> true;
-                    case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying -> false;
+                    case Applied, Failed, Withdrawn, Superseded, Expired, Merged -> true;
+                    case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying, Reviewed ->
+                        false;
                 })
                 .isPresent();
     }

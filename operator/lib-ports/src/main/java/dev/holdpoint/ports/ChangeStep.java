@@ -62,12 +62,12 @@ public enum ChangeStep {
             BEGIN.ended(after, now);
         } else if (after.phase != null && after.phase != before.phase) {
             Optional<ChangeStep> step = switch (after.phase) {
-                case AwaitingApproval -> Optional.of(PUBLISH);
+                case AwaitingApproval, Reviewed -> Optional.of(PUBLISH);
                 case Refused -> REVIEW.end(after).map(any -> PUBLISH);
                 case Approved -> Optional.of(APPROVE);
                 case Applying -> Optional.of(VERIFY);
                 case Applied, Failed -> VERIFY.end(after).map(any -> APPLY);
-                case Pending, Open, Planning, Rejected, Withdrawn, Superseded, Expired -> Optional.empty();
+                case Pending, Open, Planning, Rejected, Withdrawn, Superseded, Expired, Merged -> Optional.empty();
             };
             step.ifPresent(it -> it.ended(after, now));
         }

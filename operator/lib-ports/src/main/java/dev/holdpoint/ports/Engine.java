@@ -61,6 +61,20 @@ public interface Engine {
      */
     List<String> initWithoutBackend(Options options);
 
+    /**
+     * The environment for {@link #initBackend} and {@link #pullState}.
+     *
+     * @param usual of the run's other commands
+     * @param data {@code TF_DATA_DIR}
+     */
+    Map<String, String> backendEnvironment(Map<String, String> usual, Path data, StateBackend backend);
+
+    /** Sets up a folder that has only a {@link StateBackend}, with these further arguments. */
+    List<String> initBackend(Map<String, String> secretArguments);
+
+    /** Writes the backend's state on standard output, without its lock. */
+    List<String> pullState();
+
     List<String> plan(Path planFile, Options options);
 
     /** Writes the plan as JSON on standard output. */
@@ -102,4 +116,7 @@ public interface Engine {
 
     /** Addresses of the managed resources in a state; none when it cannot be read. */
     Set<String> managed(byte[] state);
+
+    /** The texts that a state marks as sensitive; none when it cannot be read. */
+    Set<String> secrets(byte[] state);
 }

@@ -176,6 +176,26 @@ public interface RunApi {
                     earlierPlans);
         }
 
+        /** The same with another state. */
+        public Assignment on(Optional<byte[]> other) {
+            return new Assignment(
+                    engine,
+                    engineVersion,
+                    engineSha256,
+                    stackPath,
+                    files,
+                    manifest,
+                    lockFile,
+                    other,
+                    plan,
+                    limitSeconds,
+                    environment,
+                    reader,
+                    inputs,
+                    replaced,
+                    earlierPlans);
+        }
+
         /** The same with what reads the repository. */
         public Assignment readBy(GitLogin login) {
             return new Assignment(

@@ -22,6 +22,12 @@ public final class RunVariables {
     /** The text of the run's AWS config file. */
     public static final String AWS_CONFIG = "HOLDPOINT_AWS_CONFIG";
 
+    /** The {@link StateBackend} of a stack that observes. */
+    public static final String BACKEND = "HOLDPOINT_BACKEND";
+
+    /** The same for those of its upstreams that observe too. */
+    public static final String UPSTREAM_BACKENDS = "HOLDPOINT_UPSTREAM_BACKENDS";
+
     /** Set by the stack itself: the service account that the federated identity impersonates. */
     public static final String GOOGLE_SERVICE_ACCOUNT = "GOOGLE_SERVICE_ACCOUNT_EMAIL";
 

@@ -70,7 +70,9 @@ public final class EventRecorder {
                     Applied,
                     Withdrawn,
                     Superseded,
-                    Expired -> false;
+                    Expired,
+                    Reviewed,
+                    Merged -> false;
         };
     }
 

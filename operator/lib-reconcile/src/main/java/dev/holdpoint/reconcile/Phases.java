@@ -30,6 +30,8 @@ public final class Phases {
             case Withdrawn -> FlowPhase.WITHDRAWN;
             case Superseded -> FlowPhase.SUPERSEDED;
             case Expired -> FlowPhase.EXPIRED;
+            case Reviewed -> FlowPhase.REVIEWED;
+            case Merged -> FlowPhase.MERGED;
         };
     }
 
@@ -50,6 +52,8 @@ public final class Phases {
             case WITHDRAWN -> Phase.Withdrawn;
             case SUPERSEDED -> Phase.Superseded;
             case EXPIRED -> Phase.Expired;
+            case REVIEWED -> Phase.Reviewed;
+            case MERGED -> Phase.Merged;
         };
     }
 

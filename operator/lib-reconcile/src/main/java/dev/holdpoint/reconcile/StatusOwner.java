@@ -13,7 +13,18 @@ public enum StatusOwner {
         return switch (stage) {
             case AWAITING_APPROVAL, REJECTED, APPLYING -> ATTESTOR;
             case APPROVED -> apply instanceof ApplyRun.NotStarted ? CONTROLLER : ATTESTOR;
-            case NEW, PENDING, OPEN, PLANNING, REFUSED, APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED -> CONTROLLER;
+            case NEW,
+                    PENDING,
+                    OPEN,
+                    PLANNING,
+                    REFUSED,
+                    APPLIED,
+                    FAILED,
+                    WITHDRAWN,
+                    SUPERSEDED,
+                    EXPIRED,
+                    REVIEWED,
+                    MERGED -> CONTROLLER;
         };
     }
 

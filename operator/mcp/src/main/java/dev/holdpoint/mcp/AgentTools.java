@@ -41,7 +41,8 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
                         Objects.requireNonNullElse(stack.getSpec().path, ""),
                         orEmpty(stack.getSpec().sharedPaths),
                         Objects.toString(stack.getSpec().stage, null),
-                        orEmpty(stack.getSpec().requesters)))
+                        orEmpty(stack.getSpec().requesters),
+                        stack.getSpec().observes()))
                 .toList()));
     }
 

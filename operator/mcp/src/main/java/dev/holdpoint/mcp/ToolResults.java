@@ -27,7 +27,11 @@ final class ToolResults {
             String stage,
 
             @JsonPropertyDescription("The users who may propose changes.")
-            List<String> requesters) {}
+            List<String> requesters,
+
+            @JsonPropertyDescription(
+                    "True if Holdpoint only reviews changes as advice, and the team merges and applies them.")
+            boolean observes) {}
 
     /** A part of {@code holdpoint.dev/verdict/v1}. */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -81,6 +85,10 @@ final class ToolResults {
                     "An administrator must act. Give the user the message, and do not work around it.";
                 case applied ->
                     "The change is applied. Update the checkout from the base branch before the next change.";
+                case reviewed ->
+                    "This stack only observes: the review is advice, and Holdpoint applies nothing. Give the user the review link. People merge the pull request, and their pipeline applies it.";
+                case merged ->
+                    "People merged the change, and their pipeline applies it. Holdpoint does not know the result. Update the checkout from the base branch before the next change.";
                 case closed -> "The change has ended. Propose a new one if it is still needed.";
             };
         }

@@ -39,10 +39,22 @@ final class EngineCommands {
     }
 
     WrapperResult plan(RunConfig runConfig) throws IOException, InterruptedException {
-        Path folder = WorkDir.stack(paths, runConfig.stackPath());
-        EngineProcess process = process(folder, paths.data(), runConfig, runConfig.environment());
         long end =
                 System.nanoTime() + Duration.ofSeconds(runConfig.limitSeconds()).toNanos();
+        Optional<WrapperResult> unread = new BackendReader(
+                        paths,
+                        engine,
+                        environment(paths.data(), runConfig, runConfig.environment()),
+                        running -> within(running, end))
+                .readAll();
+        return unread.isPresent()
+                ? unread.get()
+                : plan(runConfig.withEnvironment(BackendReader.withoutSecretArguments(runConfig.environment())), end);
+    }
+
+    private WrapperResult plan(RunConfig runConfig, long end) throws IOException, InterruptedException {
+        Path folder = WorkDir.stack(paths, runConfig.stackPath());
+        EngineProcess process = process(folder, paths.data(), runConfig, runConfig.environment());
         TerragruntRun unit = unit(runConfig, running -> within(running, end));
         try {
             Engine.Options options = unit.render(runConfig.options());

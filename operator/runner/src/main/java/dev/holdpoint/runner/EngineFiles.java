@@ -33,14 +33,19 @@ final class EngineFiles {
 
     /** For a run whose errors are published. */
     EngineFiles(RunPaths paths, Engine engine, Assignment assignment) {
-        this(
-                paths,
-                engine,
-                new Engine.Context(
-                        assignment.stackPath(),
-                        WorkDir.secrets(assignment)
-                                .and(WorkDir.upstreams(assignment).secrets(assignment.state())),
-                        assignment.files()));
+        this(paths, engine, new Engine.Context(assignment.stackPath(), masked(engine, assignment), assignment.files()));
+    }
+
+    /** The operator masks the secrets of a stored state, but never has the state of a stack that observes. */
+    private static Set<String> masked(Engine engine, Assignment assignment) {
+        Set<String> all =
+                WorkDir.secrets(assignment).and(WorkDir.upstreams(assignment).secrets(assignment.state()));
+        assignment
+                .state()
+                .filter(any -> ObservedStates.areNeededBy(assignment))
+                .map(engine::secrets)
+                .ifPresent(all::addAll);
+        return all;
     }
 
     private EngineFiles(RunPaths paths, Engine engine, Engine.Context context) {

@@ -10,6 +10,7 @@ import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.Diagnostic;
 import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.StackCheck;
+import dev.holdpoint.ports.Unavailable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +24,11 @@ final class PlanHandler implements RunHandler {
 
     private final RunPaths paths;
     private final ProviderLock given;
-    private final Assignment assignment;
+    private final Engine engine;
+    private final ObservedStates observed;
     private final RetryingRunClient runClient;
-    private final EngineFiles files;
+    private Assignment assignment;
+    private EngineFiles files;
     private final Runnable finishLog;
     private boolean handedOver;
 
@@ -37,13 +40,16 @@ final class PlanHandler implements RunHandler {
                 ? lock
                 : ProviderLock.NONE;
         this.assignment = assignment;
+        this.engine = engine;
+        this.observed = new ObservedStates(paths, assignment);
         this.runClient = runClient;
-        this.files = new EngineFiles(paths, engine, assignment);
     }
 
     @Override
     public RunStateStore store() {
-        return RunStateStore.fixed(assignment.state());
+        return RunStateStore.readOnly(() -> observed.assignment()
+                .orElseThrow(() -> new Unavailable("the state was not read from its backend"))
+                .state());
     }
 
     @Override
@@ -58,6 +64,8 @@ final class PlanHandler implements RunHandler {
 
     @Override
     public synchronized Reply ended(WrapperResult ended) {
+        assignment = observed.assignment().orElse(assignment);
+        files = new EngineFiles(paths, engine, assignment);
         // People wait for a plan, so its log follows it. After a failure, the Job may be deleted at once.
         if (!ended.well()) {
             finishLog.run();

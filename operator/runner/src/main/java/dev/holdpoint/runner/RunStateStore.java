@@ -2,6 +2,7 @@ package dev.holdpoint.runner;
 
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The storage behind a run's HTTP state backend. */
 interface RunStateStore {
@@ -16,10 +17,15 @@ interface RunStateStore {
 
     /** For runs that only read: a plan run may never write state, an interrupted one tried. */
     static RunStateStore fixed(Optional<byte[]> state) {
+        return readOnly(() -> state);
+    }
+
+    /** The same for a state that is known only later. */
+    static RunStateStore readOnly(Supplier<Optional<byte[]>> state) {
         return new RunStateStore() {
             @Override
             public Optional<byte[]> state() {
-                return state;
+                return state.get();
             }
 
             @Override

@@ -210,8 +210,8 @@ final class WorkDir {
         }
     }
 
-    /** What an earlier attempt of this companion left, before anything else started; links are removed, not followed. */
-    private static void clear(Path folder) throws IOException {
+    /** Empties a folder; links are removed, not followed. */
+    static void clear(Path folder) throws IOException {
         Files.createDirectories(folder);
         List<Path> all;
         try (var walk = Files.walk(folder)) {

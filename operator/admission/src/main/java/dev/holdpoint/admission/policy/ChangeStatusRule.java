@@ -18,6 +18,8 @@ final class ChangeStatusRule {
                             "Pending>Open",
                             "Open>Planning",
                             "Planning>AwaitingApproval",
+                            "Planning>Reviewed",
+                            "Reviewed>Planning",
                             "Pending>Refused",
                             "Open>Refused",
                             "Planning>Refused",
@@ -26,8 +28,16 @@ final class ChangeStatusRule {
                             "AwaitingApproval>Planning",
                             "Approved>Planning",
                             "Rejected>Planning"),
-                    Stream.of("Pending", "Open", "Planning", "Refused", "AwaitingApproval", "Rejected", "Approved")
-                            .flatMap(from -> Stream.of("Withdrawn", "Superseded", "Expired")
+                    Stream.of(
+                                    "Pending",
+                                    "Open",
+                                    "Planning",
+                                    "Refused",
+                                    "Reviewed",
+                                    "AwaitingApproval",
+                                    "Rejected",
+                                    "Approved")
+                            .flatMap(from -> Stream.of("Withdrawn", "Superseded", "Expired", "Merged")
                                     .map(to -> from + ">" + to)))
             .toList();
 

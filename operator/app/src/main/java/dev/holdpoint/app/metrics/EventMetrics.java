@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Counts and times what a role does to changes and asks of forges. */
 final class EventMetrics implements Telemetry {
     private static final Set<Phase> ENDS =
-            EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired);
+            EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired, Phase.Merged);
     private static final Set<Phase> UNPLANNED = EnumSet.of(Phase.Pending, Phase.Open, Phase.Planning);
 
     private final CopyMetrics copies;
@@ -167,7 +167,9 @@ final class EventMetrics implements Telemetry {
     /** No status says when a later round began, so only the first is timed. */
     private static boolean isFirstPreview(ChangeStatus before, ChangeStatus after) {
         return UNPLANNED.contains(before.phase)
-                && (after.phase == Phase.AwaitingApproval || after.phase == Phase.Refused)
+                && (after.phase == Phase.AwaitingApproval
+                        || after.phase == Phase.Reviewed
+                        || after.phase == Phase.Refused)
                 && after.plan != null
                 && Objects.equals(after.round, 1);
     }

@@ -82,8 +82,8 @@ final class InventoryMetrics {
     /** A failed change names the administrator for good, so counting it would keep an alert firing for good. */
     private static boolean isStalled(InfrastructureChange change) {
         boolean ended = switch (phase(change)) {
-            case Applied, Failed, Withdrawn, Superseded, Expired -> true;
-            case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying -> false;
+            case Applied, Failed, Withdrawn, Superseded, Expired, Merged -> true;
+            case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying, Reviewed -> false;
         };
         return !ended && change.getStatus() != null && Actor.PLATFORM.word().equals(change.getStatus().nextActor);
     }

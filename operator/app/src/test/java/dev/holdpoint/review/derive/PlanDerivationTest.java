@@ -134,6 +134,11 @@ class PlanDerivationTest {
             }
 
             @Override
+            public Optional<byte[]> startingState(byte[] file) {
+                return engine.startingState(file);
+            }
+
+            @Override
             public StateReading state(byte[] text) {
                 return engine.state(text);
             }

@@ -59,6 +59,14 @@ public record ChangeRemote(Clone local, String name) {
     public ApprovalStatement round(ChangeName change, String head) {
         String file = head + ":" + change.folder() + "APPROVE.txt";
         if (git().attempt("cat-file", "-e", file).exit() != 0) {
+            if (git().attempt("cat-file", "-e", head + ":" + change.folder() + "REVIEW.md")
+                            .exit()
+                    == 0) {
+                throw new UserError(
+                        Exit.REFUSED,
+                        "the stack of " + change
+                                + " only observes: its review is advice, and nothing can be approved, rejected or applied. Merge or close its pull request as usual");
+            }
             throw new UserError(
                     Exit.BAD_INPUT,
                     change + " has no plan. Wait for its review; if it has a change per stack, name that of the stack");

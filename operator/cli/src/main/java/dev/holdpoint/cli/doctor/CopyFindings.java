@@ -32,7 +32,8 @@ final class CopyFindings {
         for (ChangeRepository repository : repositories) {
             String name = repository.getMetadata().getName();
             List<InfrastructureStack> own = stacks.stream()
-                    .filter(it -> it.getSpec().repository.equals(name))
+                    .filter(it -> it.getSpec().repository.equals(name)
+                            && !it.getSpec().observes())
                     .toList();
             if (repository.getSpec().stateCopies == null) {
                 withoutCopies(name, own).ifPresent(all::add);

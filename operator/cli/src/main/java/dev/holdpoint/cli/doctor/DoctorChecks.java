@@ -170,6 +170,11 @@ public final class DoctorChecks {
                 "read the stacks",
                 () -> client.resources(InfrastructureStack.class).list().getItems())) {
             String name = stack.getMetadata().getName();
+            if (stack.getSpec().observes()) {
+                all.add(Finding.well(
+                        name + " only observes: its reviews are advice, and Holdpoint applies nothing to it"));
+                continue;
+            }
             List<ChangePolicy> own = stack.getSpec().policies.stream()
                     .filter(signed::containsKey)
                     .map(signed::get)
@@ -233,12 +238,16 @@ public final class DoctorChecks {
 
     /** A repository that is not in force is reported as such, and no role sends a token to its forge. */
     private void forges(List<Finding> all) {
+        List<InfrastructureStack> stacks = KubeFailure.of(
+                "read the stacks",
+                () -> client.resources(InfrastructureStack.class).list().getItems());
         KubeFailure.of(
                         "read the repositories",
                         () -> client.resources(ChangeRepository.class).list().getItems())
                 .stream()
                 .filter(repository -> SettingsProblem.of(repository).isEmpty())
-                .forEach(repository -> all.addAll(ForgeFindings.of(repository, clock.instant())));
+                .forEach(repository -> all.addAll(ForgeFindings.of(
+                        repository, clock.instant(), ForgeFindings.isOnlyObserved(repository, stacks))));
     }
 
     /** A read passes no gate: whoever is in these lists holds what the Secrets hold. */

@@ -4,6 +4,8 @@ import dev.holdpoint.api.BranchRules;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.ForgeProblemStatus;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import java.time.Duration;
@@ -21,8 +23,22 @@ public final class ForgeFindings {
 
     private ForgeFindings() {}
 
+    /** Whether the repository has stacks, and all of them only observe. */
+    public static boolean isOnlyObserved(ChangeRepository repository, List<InfrastructureStack> stacks) {
+        List<StackSpec> own = stacks.stream()
+                .map(InfrastructureStack::getSpec)
+                .filter(spec -> repository.getMetadata().getName().equals(spec.repository))
+                .toList();
+        return !own.isEmpty() && own.stream().allMatch(StackSpec::observes);
+    }
+
     /** Empty for a repository without a forge. */
     public static List<Finding> of(ChangeRepository repository, Instant now) {
+        return of(repository, now, false);
+    }
+
+    /** @param observed whether nothing is applied or merged yet, so that merge rights and branch protection can wait */
+    static List<Finding> of(ChangeRepository repository, Instant now, boolean observed) {
         List<Finding> findings = new ArrayList<>();
         if (repository.getSpec().forge == null) {
             return findings;
@@ -40,14 +56,20 @@ public final class ForgeFindings {
                 continue;
             }
             String checked = " (checked " + audit.get().checkedAt + ")";
-            List<ForgeProblemStatus> found = Objects.requireNonNullElse(audit.get().problems, List.of());
-            if (found.isEmpty()) {
+            List<ForgeProblemStatus> all = Objects.requireNonNullElse(audit.get().problems, List.of());
+            List<ForgeProblemStatus> found = all.stream()
+                    .filter(problem -> !observed || blocksReviews(problem))
+                    .toList();
+            if (found.size() < all.size()) {
+                findings.add(Finding.well(subject + "its stacks only observe, so " + (all.size() - found.size())
+                        + " of the forge's settings can wait until a cutover" + checked));
+            } else if (found.isEmpty()) {
                 findings.add(Finding.well(subject + "no problem found on the forge" + checked));
             }
             found.forEach(problem -> findings.add(finding(subject + problem.message + checked, problem)));
             problems |= !found.isEmpty();
         }
-        if (repository.getSpec().forge.branchRules != BranchRules.All) {
+        if (!observed && repository.getSpec().forge.branchRules != BranchRules.All) {
             findings.add(Finding.warning(
                     "ChangeRepository " + name
                             + ": an approved change does not wait for missing checks, required reviews, code owners,"
@@ -62,6 +84,13 @@ public final class ForgeFindings {
                             + ForgeAuditStatus.REQUEST + "=\"$(date +%s)\""));
         }
         return findings;
+    }
+
+    /** Whether a problem stops more than applies and merges. */
+    public static boolean blocksReviews(ForgeProblemStatus problem) {
+        return Boolean.TRUE.equals(problem.fatal)
+                && !Boolean.TRUE.equals(problem.beforeProduction)
+                && !Boolean.TRUE.equals(problem.blocksMerge);
     }
 
     private static Finding finding(String what, ForgeProblemStatus problem) {

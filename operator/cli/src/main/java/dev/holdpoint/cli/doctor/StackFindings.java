@@ -55,7 +55,9 @@ public final class StackFindings {
 
         List<Finding> all = new ArrayList<>(
                 await(client, name).results.stream().map(StackFindings::finding).toList());
-        if (stack.getSpec().cloud != null && stack.getSpec().cloud.tokenAudience != null) {
+        if (stack.getSpec().observes()) {
+            progress.accept("The stack only observes. Its state backend is not tried; the first plan reads it.");
+        } else if (stack.getSpec().cloud != null && stack.getSpec().cloud.tokenAudience != null) {
             progress.accept("The apply identity is not tried. It must trust the subject system:serviceaccount:"
                     + Namespaces.RUNS_APPLY + ":" + name + ".");
         }

@@ -110,7 +110,7 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
         return switch (ChangeStanding.of(change)) {
             case working -> until == Until.planned && ChangeState.waitsForBranchRules(change);
             case needs_approval -> until == Until.planned;
-            case needs_revision, needs_administrator, applied, closed -> true;
+            case needs_revision, needs_administrator, applied, closed, reviewed, merged -> true;
         };
     }
 
@@ -131,7 +131,7 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
         InfrastructureChange found = read(given);
         ChangeName change = ChangeName.of(found);
         Phase phase = ChangeState.phase(found);
-        if (List.of(Phase.Applying, Phase.Applied, Phase.Failed).contains(phase)) {
+        if (List.of(Phase.Applying, Phase.Applied, Phase.Failed, Phase.Merged).contains(phase)) {
             throw new UserError(
                     Exit.REFUSED,
                     change + " is " + phase + ", so it is too late to withdraw it; "

@@ -74,7 +74,11 @@ public record ChangeReport(
         String advice,
 
         @JsonPropertyDescription("Seconds that each finished step of this round took, in their order.")
-        Map<String, Double> stepSeconds) {
+        Map<String, Double> stepSeconds,
+
+        @JsonPropertyDescription(
+                "True if the stack only observes: the review is advice, and the team merges and applies.")
+        Boolean observed) {
 
     /** @param severity refuse, ask or note */
     public record ReportedFinding(
@@ -124,7 +128,8 @@ public record ChangeReport(
                 ChangeFeedback.advice(change)
                         .or(() -> ObstacleText.of(change).map(it -> it.advice() + " " + it.command()))
                         .orElse(null),
-                stepSeconds(status));
+                stepSeconds(status),
+                status.observed);
     }
 
     private static Map<String, Double> stepSeconds(ChangeStatus status) {

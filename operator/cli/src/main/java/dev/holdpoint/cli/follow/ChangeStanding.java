@@ -14,7 +14,9 @@ public enum ChangeStanding {
     needs_revision(Exit.REFUSED),
     needs_administrator(Exit.STALLED),
     applied(Exit.DONE),
-    closed(Exit.REFUSED);
+    closed(Exit.REFUSED),
+    reviewed(Exit.DONE),
+    merged(Exit.DONE);
 
     private final int exit;
 
@@ -37,12 +39,13 @@ public enum ChangeStanding {
         }
         return switch (phase) {
             case Withdrawn, Superseded, Expired -> closed;
+            case Merged -> merged;
             case Failed -> "platform".equals(status.nextActor) ? needs_administrator : needs_revision;
             // Until the edits are merged, a checkout would propose them again.
             case Applied -> "nobody".equals(status.nextActor) ? applied : byActor(status);
             case Applying -> byActor(status);
             case Refused, Rejected -> change.getSpec().withdrawal == null ? needs_revision : working;
-            case Pending, Open, Planning, AwaitingApproval, Approved ->
+            case Pending, Open, Planning, AwaitingApproval, Approved, Reviewed ->
                 change.getSpec().withdrawal == null ? byActor(status) : working;
         };
     }
@@ -54,6 +57,9 @@ public enum ChangeStanding {
         }
         if ("requester".equals(status.nextActor)) {
             return needs_revision;
+        }
+        if (Boolean.TRUE.equals(status.observed) && "nobody".equals(status.nextActor)) {
+            return reviewed;
         }
         return "approvers".equals(status.nextActor) ? needs_approval : working;
     }

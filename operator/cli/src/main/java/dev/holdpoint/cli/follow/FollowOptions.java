@@ -15,8 +15,9 @@ import picocli.CommandLine.Spec;
 /** The options and the output that the commands of this package share. */
 final class FollowOptions {
     static final String CHANGE = ChangeResolver.CHANGE;
-    static final String EXITS = "Exit 0: applied; 3: waits for approval; 4: refused, failed or closed;"
-            + " 5: still in progress; 6: an administrator must act.";
+    static final String EXITS =
+            "Exit 0: applied, or on a stack that observes reviewed or merged; 3: waits for approval; 4: refused, failed or closed;"
+                    + " 5: still in progress; 6: an administrator must act.";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.install;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.ForgeProblemStatus;
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.doctor.ForgeFindings;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.ports.ForgeAudit.Account;
@@ -24,6 +25,7 @@ final class ForgeReadiness {
 
     private final KubernetesClient client;
     private final Set<String> names;
+    private final List<InfrastructureStack> stacks;
     private final Clock clock;
 
     /** The failed checks from before this run, whose cause the user may have corrected. */
@@ -32,6 +34,7 @@ final class ForgeReadiness {
     ForgeReadiness(KubernetesClient client, FolderSettings settings, Clock clock) {
         this.clock = clock;
         this.client = client;
+        this.stacks = settings.all(InfrastructureStack.class);
         this.names = settings.all(ChangeRepository.class).stream()
                 .map(it -> it.getMetadata().getName())
                 .collect(Collectors.toSet());
@@ -42,7 +45,7 @@ final class ForgeReadiness {
         for (ChangeRepository repository : repositories()) {
             List<String> failed = Stream.of(Account.values())
                     .flatMap(account -> ForgeFindings.current(repository, account, clock.instant()).stream())
-                    .filter(audit -> failure(audit).isPresent())
+                    .filter(audit -> failure(repository, audit).isPresent())
                     .map(audit -> id(repository, audit))
                     .toList();
             if (outdated.addAll(failed)) {
@@ -71,12 +74,14 @@ final class ForgeReadiness {
                 .filter(it -> !outdated.contains(id(repository, it)));
         return audit.isEmpty()
                 ? Optional.of(Obstacle.temporary(subject + "its forge permissions are not checked yet"))
-                : failure(audit.get()).map(it -> new Obstacle(subject + it.message, it.remedy, RECHECK));
+                : failure(repository, audit.get()).map(it -> new Obstacle(subject + it.message, it.remedy, RECHECK));
     }
 
-    private static Optional<ForgeProblemStatus> failure(ForgeAuditStatus audit) {
+    private Optional<ForgeProblemStatus> failure(ChangeRepository repository, ForgeAuditStatus audit) {
+        boolean observed = ForgeFindings.isOnlyObserved(repository, stacks);
         return Stream.ofNullable(audit.problems)
                 .flatMap(List::stream)
+                .filter(it -> !observed || ForgeFindings.blocksReviews(it))
                 .filter(it -> Boolean.TRUE.equals(it.fatal) && !Boolean.TRUE.equals(it.beforeProduction))
                 .findFirst();
     }

@@ -53,8 +53,15 @@ final class NextSteps {
         section(
                 "A stack that already has resources needs its state first, or a plan would create them again:",
                 stateless.stream()
-                        .filter(stack -> stack.getSpec().existingState == null)
+                        .filter(stack -> stack.getSpec().existingState == null
+                                && !stack.getSpec().observes())
                         .map(stack -> StateToImport.commandFor(stack) + clusterFlags)
+                        .toList());
+        section(
+                "These stacks only observe. Open a pull request that edits one, and Holdpoint reviews it as advice:",
+                stateless.stream()
+                        .filter(stack -> stack.getSpec().observes())
+                        .map(stack -> stack.getMetadata().getName())
                         .toList());
         agent.ifPresent(name -> section(
                 "To open the first change, edit a stack's files in your checkout, and run there:",

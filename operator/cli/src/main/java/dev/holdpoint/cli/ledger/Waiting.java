@@ -82,14 +82,23 @@ final class Waiting {
         }
     }
 
-    /** Everything that a clone tells of a change. */
-    Answer of(String change, Optional<Round> round, Instant now) {
+    /**
+     * Everything that a clone tells of a change.
+     *
+     * @param advice whether its branch has a review without a statement to sign, because its stack only observes
+     */
+    Answer of(String change, Optional<Round> round, boolean advice, Instant now) {
         Optional<String> uid = uid(change, round);
         Optional<ChangeEnded> end = end(uid);
         Optional<Proven> refusal = refusal(uid, round);
         if (end.isPresent()) {
             satisfied("ended as " + end.get().end().phase() + ": " + end.get().message());
             next = end.get().end() == ChangeEnded.End.FAILED ? "requester" : "nobody";
+        } else if (advice) {
+            satisfied(
+                    "reviewed as advice: the stack only observes, so nothing can be approved. Merge and apply as usual");
+            refusal.ifPresent(it -> refused(it, round));
+            next = refusal.isPresent() ? "requester" : "nobody";
         } else if (refusal.isPresent()) {
             refused(refusal.get(), round);
             next = "requester";

@@ -102,10 +102,11 @@ public final class WhyCommand implements Callable<Integer> {
                                 List.of(new Waiting.Line(Waiting.Kind.UNSATISFIED, broken)), Actor.PLATFORM.word()));
                 return Exit.STALLED;
             }
+            Optional<Waiting.Round> round = round(input, clone, name);
             say(
                     name,
                     new Waiting((LedgerProof.Result.Sound) proof)
-                            .of(name.toString(), round(input, clone, name), Instant.now()));
+                            .of(name.toString(), round, round.isEmpty() && hasReview(clone, name), Instant.now()));
             return Exit.DONE;
         } catch (Clone.Odd e) {
             throw input.wrong(e.file() + ": " + e.getMessage());
@@ -156,6 +157,12 @@ public final class WhyCommand implements Callable<Integer> {
         return commit.isEmpty()
                 ? proof.prove(List.of(), Optional.empty())
                 : new LedgerInClone(clone, commit.get()).prove(proof, Optional.empty());
+    }
+
+    private boolean hasReview(Clone clone, ChangeName name) throws Clone.Odd {
+        Optional<String> commit = clone.commit("refs/remotes/" + remote + "/" + name.branch());
+        return commit.isPresent()
+                && clone.file(commit.get(), name.folder() + "REVIEW.md").isPresent();
     }
 
     private Optional<Waiting.Round> round(SettingsInput input, Clone clone, ChangeName name) throws Clone.Odd {

@@ -197,12 +197,12 @@ public final class Proposer {
     private static boolean isRevisable(InfrastructureChange change) {
         return change.getSpec().withdrawal == null
                 && switch (ChangeState.phase(change)) {
-                    case Pending, Open, Planning, AwaitingApproval, Approved, Refused, Rejected -> true;
+                    case Pending, Open, Planning, AwaitingApproval, Approved, Refused, Rejected, Reviewed -> true;
                     // `/holdpoint plan` finishes a failed change in another one, and merges its pull request.
                     case Failed ->
                         change.getStatus().pullRequest == null
                                 || change.getStatus().pullRequest.state != PullRequestState.Merged;
-                    case Applying, Applied, Withdrawn, Superseded, Expired -> false;
+                    case Applying, Applied, Withdrawn, Superseded, Expired, Merged -> false;
                 };
     }
 

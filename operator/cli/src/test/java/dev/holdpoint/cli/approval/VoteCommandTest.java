@@ -94,6 +94,18 @@ class VoteCommandTest {
         return all;
     }
 
+    @Test
+    void the_review_of_a_stack_that_observes_cannot_be_approved() throws IOException {
+        Files.delete(clone.resolve(".holdpoint/changes/agents/more-memory/APPROVE.txt"));
+        push();
+
+        Cli run = vote("approve");
+
+        assertThat(run.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(run.output()).contains("only observes", "nothing can be approved");
+        assertThat(pushed()).isEmpty();
+    }
+
     private Cli vote(String decision) {
         return vote(decision, "agents/more-memory", clone);
     }

@@ -71,6 +71,23 @@ class ForgeFindingsTest {
     }
 
     @Test
+    void merge_rights_and_branch_protection_can_wait_while_all_stacks_observe() {
+        audits.get(0).problems = problem(true);
+        audits.get(0).problems.getFirst().blocksMerge = true;
+        audits.get(1).problems = problem(true);
+        audits.get(1).problems.getFirst().beforeProduction = true;
+
+        assertThat(ForgeFindings.of(repository, NOW, true))
+                .allMatch(it -> it.well() && it.remedy().isEmpty())
+                .anyMatch(it -> it.what().contains("until a cutover"));
+
+        audits.get(2).problems = problem(true);
+        assertThat(ForgeFindings.of(repository, NOW, true))
+                .filteredOn(it -> !it.well())
+                .hasSize(1);
+    }
+
+    @Test
     void only_a_fatal_problem_fails() {
         assertThat(ForgeFindings.of(repository, NOW))
                 .hasSize(3)

@@ -79,6 +79,16 @@ class WhyCommandTest {
     }
 
     @Test
+    void the_review_of_a_stack_that_observes_waits_for_nobody() {
+        git.append(with());
+        Processes.must(clone, "git", "rm", "-q", ".holdpoint/changes/agents/more-memory/APPROVE.txt");
+        Processes.must(clone, "git", "-c", "user.name=o", "-c", "user.email=o@o", "commit", "-q", "-m", "advice");
+        Processes.must(clone, "git", "push", "-q", "origin", "HEAD:refs/heads/holdpoint/agents/more-memory");
+
+        assertThat(why().output()).contains("reviewed as advice").endsWith("next: nobody\n");
+    }
+
+    @Test
     void programs_read_the_same_as_json() throws IOException {
         git.append(with(git.shop.vote("ada", "approve", 1)));
         JsonNode said = new ObjectMapper().readTree(why("-o", "json").output());
@@ -268,6 +278,7 @@ class WhyCommandTest {
                                 Shop.REVIEW,
                                 Shop.PREVIEW,
                                 List.of(git.shop.tag("ada", "approve", 1)))),
+                        false,
                         Shop.NOW);
         assertThat(open.of(Waiting.Kind.UNSATISFIED))
                 .anySatisfy(line -> assertThat(line).contains("is not judged: the ledger has no roster"))
@@ -277,6 +288,7 @@ class WhyCommandTest {
                 .of(
                         "agents/more-memory",
                         Optional.of(new Waiting.Round(git.shop.template(1), Shop.REVIEW, Shop.PREVIEW, List.of())),
+                        false,
                         Instant.parse("2026-12-01T00:00:00Z"));
         assertThat(late.lines().toString()).contains("expired");
         assertThat(late.next()).isEqualTo("requester");
@@ -284,6 +296,7 @@ class WhyCommandTest {
                 .of(
                         "agents/more-memory",
                         Optional.of(new Waiting.Round(git.shop.template(1), new byte[0], Shop.PREVIEW, List.of())),
+                        false,
                         Shop.NOW);
         assertThat(swapped.lines().toString()).contains("do not vote on it");
         assertThat(swapped.next()).isEqualTo("platform");

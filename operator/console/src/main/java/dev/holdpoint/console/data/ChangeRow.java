@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param tier null before the first plan
  * @param message empty once the change has ended
  * @param merged true for a change that was split, once all its stacks are applied
+ * @param observed whether its review is only advice
  */
 public record ChangeRow(
         String namespace,
@@ -35,7 +36,8 @@ public record ChangeRow(
         String nextActor,
         String message,
         String pullRequest,
-        boolean merged) {
+        boolean merged,
+        boolean observed) {
     private static final int MAX_MESSAGE = 240;
     private static final Pattern WORD = Pattern.compile("\\S+");
     private static final String HIDDEN = "(hidden)";
@@ -61,7 +63,8 @@ public record ChangeRow(
                 status.pullRequest == null ? "" : text(status.pullRequest.url),
                 phase == Phase.Superseded
                         && status.members != null
-                        && status.members.stream().allMatch(it -> it.merged != null));
+                        && status.members.stream().allMatch(it -> it.merged != null),
+                Boolean.TRUE.equals(status.observed));
     }
 
     private static String text(String value) {
@@ -80,8 +83,8 @@ public record ChangeRow(
 
     private static boolean isEnd(Phase phase) {
         return switch (phase) {
-            case Applied, Failed, Withdrawn, Superseded, Expired -> true;
-            case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying -> false;
+            case Applied, Failed, Withdrawn, Superseded, Expired, Merged -> true;
+            case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying, Reviewed -> false;
         };
     }
 

@@ -35,7 +35,10 @@ record Badge(String text, String tone) {
         return switch (change.phase()) {
             case Pending, Open, Planning, Approved, Applying -> busy(name);
             case AwaitingApproval -> warn(name);
-            case Refused, Rejected, Failed -> bad(name);
+            case Refused -> change.observed() ? warn("Would be refused") : bad(name);
+            case Rejected, Failed -> bad(name);
+            case Reviewed -> plain("Reviewed as advice");
+            case Merged -> plain("Merged by the team");
             case Applied -> good(name);
             case Withdrawn, Superseded, Expired -> change.merged() ? good("Applied") : plain(name);
         };

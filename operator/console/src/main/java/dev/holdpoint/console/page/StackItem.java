@@ -75,7 +75,7 @@ record StackItem(
                 state,
                 guards,
                 Objects.equals(status.inForce, stack.getSpec().version) ? null : Badge.warn("Settings not in force"),
-                lock(state),
+                stack.getSpec().observes() && state.lock == null ? Badge.plain("Only observes") : lock(state),
                 drift(stack.getSpec(), status),
                 guarded(guards),
                 backups(stack),
@@ -90,6 +90,9 @@ record StackItem(
     }
 
     private static Badge drift(StackSpec spec, SettingsStatus status) {
+        if (spec.observes()) {
+            return Badge.plain("Not checked");
+        }
         if (status.drift == null || status.drift.result == null) {
             return Badge.plain(spec.drift == null ? "Not checked" : "Not checked yet");
         }

@@ -126,8 +126,16 @@ final class DriftQueue {
                         case Pending, Open, Planning, Approved ->
                             List.of(activity.inProgress(), activity.needingPods());
                         case Applying -> List.of(activity.inProgress());
-                        case AwaitingApproval, Refused, Rejected, Applied, Failed, Withdrawn, Superseded, Expired ->
-                            List.of();
+                        case AwaitingApproval,
+                                Refused,
+                                Rejected,
+                                Applied,
+                                Failed,
+                                Withdrawn,
+                                Superseded,
+                                Expired,
+                                Reviewed,
+                                Merged -> List.of();
                     };
             sets.forEach(set -> set.addAll(change.getSpec().stacks));
         });

@@ -61,7 +61,17 @@ final class ChangeNotifications {
         return switch (ChangeGroup.phase(outline)) {
             case Pending, Open, Planning, AwaitingApproval ->
                 status == null || status.nextActor == null || waitsFor(status.nextActor, Actor.HOLDPOINT);
-            case Refused, Rejected, Approved, Applying, Applied, Failed, Withdrawn, Superseded, Expired -> false;
+            case Refused,
+                    Rejected,
+                    Approved,
+                    Applying,
+                    Applied,
+                    Failed,
+                    Withdrawn,
+                    Superseded,
+                    Expired,
+                    Reviewed,
+                    Merged -> false;
         };
     }
 

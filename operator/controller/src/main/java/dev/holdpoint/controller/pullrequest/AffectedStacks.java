@@ -50,7 +50,15 @@ final class AffectedStacks {
         }
     }
 
-    /** Stacks that plan pull requests come first, and among them those that may edit all the files that they take. */
+    /** The signed stacks of the context's repository, including deleted ones. */
+    static List<RecordedStack> ofRepository(ChangeContext context) {
+        String repository = context.settings().repository().getMetadata().getName();
+        return RecordedStack.besides("", context.history().proven()).stream()
+                .filter(stack -> stack.spec().repository.equals(repository))
+                .toList();
+    }
+
+    /** Stacks that observe come last. Otherwise those that plan pull requests come first, and among them those that may edit all the files that they take. */
     List<Affected> of(ChangeContext context, String baseHead, String source, SortedSet<String> edited) {
         return of(context, baseHead, source, edited, Set.of());
     }
@@ -58,17 +66,15 @@ final class AffectedStacks {
     /** @param always stacks that count even if they use no edited file */
     List<Affected> of(
             ChangeContext context, String baseHead, String source, SortedSet<String> edited, Set<String> always) {
-        String repository = context.settings().repository().getMetadata().getName();
-        List<RecordedStack> all = RecordedStack.besides("", context.history().proven()).stream()
-                .filter(stack -> stack.spec().repository.equals(repository))
-                .toList();
+        List<RecordedStack> all = ofRepository(context);
         return all.stream()
                 .filter(stack -> always.contains(stack.name())
                         || edited.stream().anyMatch(used(context, stack, baseHead)::contains))
                 .filter(stack -> settings.stack(stack.name()).isPresent())
                 .map(stack -> taken(context, stack, all, List.of(baseHead, source), edited))
-                .sorted(Comparator.comparing((Affected it) ->
-                                !PullRequestAuthors.arePlanned(it.stack().spec()))
+                .sorted(Comparator.comparing((Affected it) -> it.stack().spec().observes())
+                        .thenComparing(
+                                it -> !PullRequestAuthors.arePlanned(it.stack().spec()))
                         .thenComparing(it -> !it.editable())
                         // Stacks that are planned one after another must start with staging.
                         .thenComparingInt(
@@ -82,11 +88,10 @@ final class AffectedStacks {
      * The stacks that a merge of this commit would leave with unapplied edits. An applied change that waits for its merge covers
      * the same edits. Empty if that cannot be told, or if the commit must not be merged.
      */
-    Optional<List<String>> unapplied(ChangeContext context, PullRequestDependencies parts, String commit) {
-        StateStore states = parts.ports().stateStore();
+    Optional<List<String>> unapplied(ChangeContext context, StateStore states, Changes changes, String commit) {
         PullRequestCommits commits = context.pullRequestCommits();
         return commits.pending(commit)
-                .filter(any -> commits.previewFiles(commit).isEmpty() && !hidesChange(context, parts.changes(), commit))
+                .filter(any -> commits.previewFiles(commit).isEmpty() && !hidesChange(context, changes, commit))
                 .map(edited -> of(context, commits.base(), commit, edited).stream()
                         .filter(stack -> states.find(stack.stack().name())
                                 .flatMap(state -> new StateView(state).unmerged())

@@ -137,7 +137,9 @@ public final class ChangeSplitter {
                                 affected.of(context, base, commit, edited, always),
                                 last,
                                 name -> affected.installed(context, name),
-                                ChangeSplitter::takesPart))
+                                stack -> takesPart(stack)
+                                        && stack.observes()
+                                                == context.settings().observes()))
                         .filter(selection -> selection.group().containsAll(always)));
     }
 }

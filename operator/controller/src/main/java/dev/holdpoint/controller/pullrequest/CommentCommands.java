@@ -89,7 +89,15 @@ final class CommentCommands {
         for (CommentCommand command : fresh.subList(Math.max(0, fresh.size() - MAX_ANSWERED), fresh.size())) {
             switch (command.request()) {
                 case CommentCommand.Invalid(var problem, var word) ->
-                    reply(discussion, command, () -> PullRequestNotices.reply(problem, word));
+                    reply(
+                            discussion,
+                            command,
+                            () -> PullRequestNotices.reply(
+                                    problem == Problem.NO_APPROVAL
+                                                    && changes.stream().anyMatch(CommentCommands::isObserved)
+                                            ? Problem.ONLY_OBSERVED
+                                            : problem,
+                                    word));
                 case CommentCommand.Why why -> reply(discussion, command, () -> why(discussion, changes));
                 case CommentCommand.Allow allow ->
                     reply(discussion, command, () -> allow(discussion, command, allow, changes));
@@ -106,6 +114,10 @@ final class CommentCommands {
             }
         }
         return plan;
+    }
+
+    private static boolean isObserved(InfrastructureChange change) {
+        return change.getStatus() != null && Boolean.TRUE.equals(change.getStatus().observed);
     }
 
     private static String why(Discussion discussion, List<InfrastructureChange> changes) {
@@ -159,7 +171,8 @@ final class CommentCommands {
             status.allowedCommit = asked.get().commit;
             status.allowedBy = person.get();
         });
-        return "This commit will be planned. The plan still needs approval.\n";
+        return "This commit will be planned."
+                + (isObserved(change.orElseThrow()) ? "" : " The plan still needs approval.") + "\n";
     }
 
     /** Only answers. The attestor reads the same comment with its own token, and stops the apply. */

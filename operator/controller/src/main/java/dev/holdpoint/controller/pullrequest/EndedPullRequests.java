@@ -31,7 +31,7 @@ final class EndedPullRequests {
         PullRequestDisplay.Shown shown = parts.display().show(context, forge, pull, note);
         if (context.change().getStatus().phase != Phase.Applied
                 || new PlanHeads(context, parts.changes()).hasEdits(pull.headCommit())) {
-            parts.display().status(forge, pull, pull.headCommit(), shown.status());
+            parts.display().status(context, forge, pull, pull.headCommit(), shown.status());
         }
         return shown.comment();
     }

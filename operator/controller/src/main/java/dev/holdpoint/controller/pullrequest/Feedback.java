@@ -28,6 +28,7 @@ final class Feedback {
         boolean waits = status.phase == Phase.AwaitingApproval
                 || status.phase == Phase.Rejected
                 || status.phase == Phase.Refused
+                || status.phase == Phase.Reviewed
                 || status.members != null
                 || PermissionText.awaited(status).isPresent();
         Roster roster = discussion.context().settings().roster();

@@ -1,5 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.ports.Forge;
@@ -9,10 +10,18 @@ import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.Optional;
 
-/** Raises an alarm when a person merges a pull request whose plan has not been applied. */
-record HandMerges(Alarms alarms) {
+/** Raises an alarm when a person merges a pull request whose plan has not been applied, unless its stack only observes. */
+public record HandMerges(Alarms alarms) {
+    private static final String BY_TEAM = "the team merged the pull request";
     private static final String REQUIRE_STATUS =
             ". To prevent this, require the status check " + Forge.STATUS_NAME + " on that branch.";
+
+    /** Whether the forge has shown the merge of an observed change. */
+    public static boolean isMergedByTeam(InfrastructureChange change) {
+        return change.getStatus() != null
+                && change.getStatus().pullRequest != null
+                && BY_TEAM.equals(change.getStatus().pullRequest.withdrawal);
+    }
 
     /** Raises the alarm, and returns the reason to withdraw, if the pull request was merged while its plan was not applied. */
     Optional<String> check(ChangeContext context, Forge.PullRequest pull) {
@@ -20,6 +29,9 @@ record HandMerges(Alarms alarms) {
             return Optional.empty();
         }
         Phase phase = context.change().getStatus().phase;
+        if (context.settings().observes() || phase == Phase.Merged) {
+            return Optional.of(BY_TEAM);
+        }
         String base = context.settings().repository().getSpec().baseBranch;
         String folder = RoundDerivation.folder(context.change());
         String merged = "pull request " + pull.number() + " was merged by hand";

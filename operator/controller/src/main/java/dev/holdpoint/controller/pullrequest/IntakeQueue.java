@@ -115,11 +115,19 @@ final class IntakeQueue {
             followed.stacks =
                     stacks.stream().map(stack -> stack.getMetadata().getName()).toList();
             followed.planning = stacks.stream().anyMatch(stack -> PullRequestAuthors.arePlanned(stack.getSpec()));
-            // A new stack counts only once the ledger has it, which is later than its object appears.
+            // A new stack counts only once the ledger has it, which is later than its object appears. The same holds
+            // for a cutover.
             String versions = followed.stacks + " "
                     + stacks.stream()
                             .map(stack -> PullRequestAuthors.arePlanned(stack.getSpec()))
                             .toList()
+                    + stacks.stream()
+                            .filter(stack -> stack.getSpec().observes()
+                                    || (stack.getStatus() != null
+                                            && !stack.getSpec().version.equals(stack.getStatus().inForce)))
+                            .map(stack -> stack.getMetadata().getName()
+                                    + (stack.getStatus() == null ? "" : stack.getStatus().inForce) + ",")
+                            .collect(Collectors.joining())
                     + stacks.stream()
                             .map(stack -> stack.getStatus() != null && stack.getStatus().inForce != null)
                             .toList()

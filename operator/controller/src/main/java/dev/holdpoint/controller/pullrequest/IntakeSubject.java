@@ -79,6 +79,7 @@ record IntakeSubject(
     void status(Forge.CommitStatus.State state, String description) {
         parts.display()
                 .status(
+                        context(),
                         discussion.forge(),
                         pull(),
                         pull().headCommit(),

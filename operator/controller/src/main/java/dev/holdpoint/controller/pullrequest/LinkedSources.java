@@ -44,6 +44,7 @@ final class LinkedSources {
         if (status.phase != Phase.Applied) {
             parts.display()
                     .status(
+                            context,
                             forge,
                             pull.get(),
                             source.commit,

@@ -42,7 +42,7 @@ record PullRequestDependencies(
                 changes,
                 new SourceChanges(client),
                 writer,
-                new PullRequestDisplay(),
+                new PullRequestDisplay(new AdviceStatus(ports, new Changes(client))),
                 new CommentCommands(writer),
                 new HandMerges(new Alarms(client, ports.clock())));
     }

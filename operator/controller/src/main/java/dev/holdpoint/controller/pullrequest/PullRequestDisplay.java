@@ -33,6 +33,12 @@ final class PullRequestDisplay {
     /** By pull request, the commit status that was set last. After a restart it is set once more, which is harmless. */
     private final BoundedCache<List<Object>> statuses = new BoundedCache<>();
 
+    private final AdviceStatus advice;
+
+    PullRequestDisplay(AdviceStatus advice) {
+        this.advice = advice;
+    }
+
     /**
      * What a comment shows.
      *
@@ -79,11 +85,19 @@ final class PullRequestDisplay {
         return diff.toString();
     }
 
-    void status(Forge forge, Forge.PullRequest pull, String commit, Forge.CommitStatus status) {
+    /** @param enforced the status that the commit would have if no stack observed */
+    void status(
+            ChangeContext context, Forge forge, Forge.PullRequest pull, String commit, Forge.CommitStatus enforced) {
+        Forge.CommitStatus status = advice.of(context, commit, enforced);
         if (!statuses.get(pull.url()).equals(Optional.of(List.of(commit, status)))) {
             forge.setStatus(commit, status);
             statuses.put(pull.url(), List.of(commit, status));
         }
+    }
+
+    /** The same for a commit of a merge queue. */
+    void queuedStatus(ChangeContext context, Forge forge, String commit, Forge.CommitStatus enforced) {
+        forge.setStatus(commit, advice.of(context, commit, enforced));
     }
 
     /** Writes or replaces the comment that has the same first line, and returns its id. */
@@ -173,7 +187,13 @@ final class PullRequestDisplay {
     static Optional<Forge.Label> label(ChangeStatus status) {
         if (status.phase == Phase.Refused) {
             return Optional.of(
-                    new Forge.Label(Forge.LABEL_PREFIX + "refused", "24292f", "Nobody can approve this change"));
+                    Boolean.TRUE.equals(status.observed)
+                            ? new Forge.Label(
+                                    Forge.LABEL_PREFIX + "would-be-refused",
+                                    "24292f",
+                                    "Advice: Holdpoint would refuse this change")
+                            : new Forge.Label(
+                                    Forge.LABEL_PREFIX + "refused", "24292f", "Nobody can approve this change"));
         }
         return plan(status).map(plan -> {
             String tier = plan.tier.name().toLowerCase(Locale.ROOT);
@@ -187,10 +207,11 @@ final class PullRequestDisplay {
         });
     }
 
-    /** Green only after the apply, so that a required status keeps the merge button off until then. */
+    /** Green only after the apply, so that a required status keeps the merge button off until then. See also {@link AdviceStatus}. */
     static Forge.CommitStatus.State state(ChangeStatus status) {
         return switch (status.phase) {
-            case Pending, Open, Planning, AwaitingApproval, Approved, Applying -> Forge.CommitStatus.State.PENDING;
+            case Pending, Open, Planning, AwaitingApproval, Approved, Applying, Reviewed, Merged ->
+                Forge.CommitStatus.State.PENDING;
             case Applied -> Forge.CommitStatus.State.SUCCESS;
             case Refused, Rejected, Failed, Withdrawn, Superseded, Expired -> Forge.CommitStatus.State.FAILURE;
         };

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -60,14 +61,15 @@ final class PullRequestIntake {
                     instanceof UntrustedRef.Missing(var why)) {
                 throw new Unavailable(why);
             }
-            if (context.repository().contains(pull.headCommit(), pull.headCommit())
-                    && affectsNoStack(context, pull.headCommit())) {
-                parts.display()
-                        .status(
-                                forge,
-                                pull,
-                                pull.headCommit(),
-                                new Forge.CommitStatus(State.SUCCESS, NO_STACK, pull.url()));
+            if (context.repository().contains(pull.headCommit(), pull.headCommit())) {
+                unplanned(context, pull.headCommit())
+                        .ifPresent(why -> parts.display()
+                                .status(
+                                        context,
+                                        forge,
+                                        pull,
+                                        pull.headCommit(),
+                                        new Forge.CommitStatus(State.SUCCESS, why, pull.url())));
             }
             return;
         }
@@ -91,17 +93,31 @@ final class PullRequestIntake {
     void examineQueued(ChangeContext context, Forge forge, String ref, String commit) {
         if (context.repository().holding(context.refs(), ref, commit) instanceof UntrustedRef.Here) {
             boolean clear = affectsNoStack(context, commit);
-            forge.setStatus(
-                    commit,
-                    new Forge.CommitStatus(
-                            clear ? State.SUCCESS : State.FAILURE,
-                            clear ? "Nothing is left to apply" : "Has edits of a stack that are not applied",
-                            forge.fileUrl(commit, "")));
+            parts.display()
+                    .queuedStatus(
+                            context,
+                            forge,
+                            commit,
+                            new Forge.CommitStatus(
+                                    clear ? State.SUCCESS : State.FAILURE,
+                                    clear ? "Nothing is left to apply" : "Has edits of a stack that are not applied",
+                                    forge.fileUrl(commit, "")));
         }
     }
 
+    /** Why a commit that is not planned may be merged all the same; empty if it may not. */
+    private Optional<String> unplanned(ChangeContext context, String commit) {
+        return stacks.unapplied(context, parts.ports().stateStore(), parts.changes(), commit)
+                .filter(names -> names.stream()
+                        .allMatch(name -> stacks.installed(context, name)
+                                .filter(it -> it.spec().observes())
+                                .isPresent()))
+                .map(names -> names.isEmpty() ? NO_STACK : "Not planned, and its stacks only observe");
+    }
+
     private boolean affectsNoStack(ChangeContext context, String commit) {
-        return stacks.unapplied(context, parts, commit).equals(Optional.of(List.of()));
+        return stacks.unapplied(context, parts.ports().stateStore(), parts.changes(), commit)
+                .equals(Optional.of(List.of()));
     }
 
     /** The pull request of a failed change stays open, and continues as an ordinary one. Its description names the last revision. */
@@ -194,15 +210,22 @@ final class PullRequestIntake {
         }
     }
 
-    /** A group has no linked pull request, so a fork's stacks are planned one after another. */
+    /**
+     * A group has no linked pull request, so a fork's stacks are planned one after another. Stacks that observe need no push, and are
+     * planned together once no other stack is left.
+     */
     private Optional<StackSelection> together(IntakeSubject subject, List<AffectedStacks.Affected> affected) {
-        return StackSelection.together(
+        Function<Boolean, Optional<StackSelection>> select = observes -> StackSelection.together(
                         affected,
                         subject.group(),
                         name -> stacks.installed(subject.context(), name),
-                        PullRequestAuthors::arePlanned)
-                .filter(selection ->
-                        subject.failed().isEmpty() && mayPushTo(subject.pull().head()));
+                        stack -> PullRequestAuthors.arePlanned(stack) && stack.observes() == observes)
+                .filter(selection -> subject.failed().isEmpty());
+        return select.apply(false)
+                .filter(selection -> mayPushTo(subject.pull().head()))
+                .or(() -> affected.stream().allMatch(it -> it.stack().spec().observes())
+                        ? select.apply(true)
+                        : Optional.empty());
     }
 
     private static Optional<RecordedStack> recorded(IntakeSubject subject, String name) {

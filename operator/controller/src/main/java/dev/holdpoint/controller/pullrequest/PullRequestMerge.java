@@ -221,7 +221,12 @@ public final class PullRequestMerge {
             Forge forge = parts.forges().of(context.settings().repository());
             return open(context, forge).map(pull -> {
                 parts.display()
-                        .status(forge, pull, head, new CommitStatus(CommitStatus.State.SUCCESS, "Applied", pull.url()));
+                        .status(
+                                context,
+                                forge,
+                                pull,
+                                head,
+                                new CommitStatus(CommitStatus.State.SUCCESS, "Applied", pull.url()));
                 return forge.merge(
                         pull,
                         head,
@@ -262,7 +267,8 @@ public final class PullRequestMerge {
 
     /** Turns the status green if the pull request has the applied edits, and its other edits affect no stack. */
     private Optional<Outcome> byHand(ChangeContext context, String head) {
-        if (!stacks.unapplied(context, parts, head).equals(Optional.of(List.of()))
+        if (!stacks.unapplied(context, parts.ports().stateStore(), parts.changes(), head)
+                        .equals(Optional.of(List.of()))
                 || !AffectedStacks.hasEditsOf(
                         context, head, context.change().getStatus().branch.changeCommit, Set.of())) {
             return Optional.empty();
@@ -271,6 +277,7 @@ public final class PullRequestMerge {
         return open(context, forge).map(pull -> {
             parts.display()
                     .status(
+                            context,
                             forge,
                             pull,
                             head,

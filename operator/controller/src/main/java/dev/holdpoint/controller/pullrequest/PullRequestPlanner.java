@@ -159,6 +159,7 @@ record PullRequestPlanner(
                 && subject.changes().stream().allMatch(last -> {
                     PullRequestSource source = last.getSpec().source.pullRequest;
                     return source.commit.equals(subject.source())
+                            && (source.advice != null) == selection.isAdvice()
                             && Objects.requireNonNullElse(source.pushers, List.<Long>of())
                                     .containsAll(pushers)
                             && Withdrawals.reason(last)
@@ -191,6 +192,7 @@ record PullRequestPlanner(
         source.number = subject.pull().number();
         source.ref = subject.discussion().forge().headRef(source.number);
         source.commit = subject.source();
+        source.advice = selection.isAdvice() ? true : null;
         source.paths = stack.paths();
         source.stacks = selection.group().isEmpty() ? null : selection.group();
         source.followUp = selection.followUp() == 0 ? null : selection.followUp();

@@ -283,7 +283,7 @@ public final class PullRequestRole implements Role {
                             + "; allow the operator's account to push there, or open a new change");
             };
         }
-        head.ifPresent(commit -> display.status(forge, pull, commit, shown.status()));
+        head.ifPresent(commit -> display.status(context, forge, pull, commit, shown.status()));
         Optional<Integer> requested =
                 head.flatMap(commit -> ReviewerRequests.request(context, forge, pull.number(), commit));
         Discussion discussion = new Discussion(context, forge, pull);

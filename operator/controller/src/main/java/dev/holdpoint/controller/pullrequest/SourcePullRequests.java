@@ -152,7 +152,7 @@ final class SourcePullRequests {
                     : head.<PlanCommits.Result>map(PlanCommits.Result.At::new).orElseGet(PlanCommits.Result.Moved::new);
             return switch (result) {
                 case PlanCommits.Result.At(var commit) -> {
-                    parts.display().status(forge, pull, commit, shown.status());
+                    parts.display().status(context, forge, pull, commit, shown.status());
                     Optional<Integer> requested = planned
                             ? ReviewerRequests.request(context, forge, pull.number(), commit)
                             : Optional.empty();
@@ -260,12 +260,13 @@ final class SourcePullRequests {
                 || Withdrawals.reason(context.change()).filter(NO_EDITS::equals).isPresent();
         Optional<String> head = intakeSetsStatus ? Optional.empty() : ownHead(context, pull);
         long comment = show(context, forge, pull, note, shown -> {
-            head.ifPresent(commit -> parts.display().status(forge, pull, commit, shown.status()));
+            head.ifPresent(commit -> parts.display().status(context, forge, pull, commit, shown.status()));
             return shown.comment();
         });
         if (merged) {
             parts.display()
                     .status(
+                            context,
                             forge,
                             pull,
                             pull.headCommit(),

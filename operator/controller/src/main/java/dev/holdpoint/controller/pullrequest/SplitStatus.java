@@ -97,7 +97,8 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
 
     /** A stack that cannot be planned before its upstreams are applied needs nothing from the requester. */
     private boolean isDeferred(ChangeContext context, InfrastructureChange member) {
-        return ChangeGroup.progress(member) == GroupMember.Progress.UNPLANNABLE
+        return !context.settings().observes()
+                && ChangeGroup.progress(member) == GroupMember.Progress.UNPLANNABLE
                 && new ChangeGroup(ChangeGroup.stacksOf(member), List.of(member))
                         .flow(context.history()).members().stream()
                                 .anyMatch(it -> it.stack().equals(ChangeGroup.stack(member)) && it.isDeferred());
@@ -114,7 +115,9 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
                         .map(it -> new Hold(
                                 overview + ". " + ChangeGroup.stack(it) + ": " + it.getStatus().message, actor)))
                 .findFirst()
-                .orElseGet(() -> new Hold(overview, Actor.HOLDPOINT));
+                .orElseGet(() -> entries.stream().allMatch(it -> it.phase == Phase.Reviewed)
+                        ? new Hold(overview + ". The reviews are advice; merge and apply as usual", Actor.NOBODY)
+                        : new Hold(overview, Actor.HOLDPOINT));
     }
 
     static String merged(List<MemberStatus> members) {

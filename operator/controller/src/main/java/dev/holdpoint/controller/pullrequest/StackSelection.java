@@ -90,6 +90,11 @@ record StackSelection(List<Affected> stacks, List<String> group, int followUp) {
                                 .equals(stacks.getFirst().stack().name()));
     }
 
+    /** Whether these stacks only observe. A selection never mixes them with others. */
+    boolean isAdvice() {
+        return stacks.getFirst().stack().spec().observes();
+    }
+
     /** The first line of the comment that shows these stacks. */
     String marker() {
         return group.isEmpty()

@@ -7,8 +7,10 @@ import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.RunVariables;
 import dev.holdpoint.ports.SecretStore;
 import dev.holdpoint.ports.SecretValues;
+import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.ports.UpstreamStates;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -21,16 +23,28 @@ import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.StackLock;
 import dev.holdpoint.review.derive.StackSecretValues;
 import dev.holdpoint.review.scan.StaticScan;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Describes the operator's runs, reads their secrets and redacts their errors, for changes and drift checks alike. */
 public record RunDriver(SecretStore secrets, UpstreamOutputs upstreams, RoundDerivation rounds) {
-    /** The secrets and upstream outputs that one run receives. */
-    public record Supplies(SecretValues values, UpstreamStates upstreams) {
+    /**
+     * The secrets and upstream outputs that one run receives.
+     *
+     * @param backends of the upstreams whose outputs the run reads itself
+     */
+    public record Supplies(SecretValues values, UpstreamStates upstreams, Map<String, StateBackend> backends) {
         public Assignment addTo(Assignment assignment) {
-            return assignment.with(assignment.inputs().withSecrets(values).withUpstreams(upstreams));
+            Map<String, String> environment = new HashMap<>(assignment.environment());
+            if (!backends.isEmpty()) {
+                environment.put(RunVariables.UPSTREAM_BACKENDS, StateBackend.encode(backends));
+            }
+            return assignment
+                    .in(environment)
+                    .with(assignment.inputs().withSecrets(values).withUpstreams(upstreams));
         }
 
         /** The texts to mask in the run's errors. Empty if the tree's sensitive variables cannot be read. */
@@ -81,7 +95,8 @@ public record RunDriver(SecretStore secrets, UpstreamOutputs upstreams, RoundDer
         return new Supplies(
                 StackSecretValues.read(
                         secrets, context.stack(), context.settings().stack().getSpec(), kind),
-                kind == RunKind.PLAN ? upstreams.read(context) : UpstreamStates.NONE);
+                kind == RunKind.PLAN ? upstreams.read(context) : UpstreamStates.NONE,
+                kind == RunKind.PLAN ? upstreams.backends(context) : Map.of());
     }
 
     /** @param masked if empty, none of the run's text is kept */

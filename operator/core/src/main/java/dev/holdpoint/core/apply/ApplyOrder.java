@@ -23,13 +23,15 @@ public final class ApplyOrder {
      * Makes the order for the pod that asks, if the ledger names this very pod for this very number.
      *
      * @param approval judged just now, from votes read from their source
+     * @param mode of the stack, in the settings that the approval was verified against
      * @param number as the ledger numbered it; rising per stack
      * @param intent the pod that the ledger names for the number; empty when it names none
      * @param podUid the pod that asks
-     * @return nothing when the ledger names another pod or none: an order is for one pod, for ever
+     * @return nothing when the ledger names another pod or none: an order is for one pod, for ever. Nothing for a stack that observes.
      */
-    public static Optional<ApplyOrder> of(Approval approval, long number, Optional<String> intent, String podUid) {
-        if (number < 1 || podUid.isEmpty() || !intent.equals(Optional.of(podUid))) {
+    public static Optional<ApplyOrder> of(
+            Approval approval, StackMode mode, long number, Optional<String> intent, String podUid) {
+        if (mode == StackMode.OBSERVE || number < 1 || podUid.isEmpty() || !intent.equals(Optional.of(podUid))) {
             return Optional.empty();
         }
         return Optional.of(new ApplyOrder(approval, number, podUid));

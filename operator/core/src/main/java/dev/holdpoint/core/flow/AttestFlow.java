@@ -1,5 +1,6 @@
 package dev.holdpoint.core.flow;
 
+import dev.holdpoint.core.apply.StackMode;
 import java.util.Optional;
 
 /**
@@ -7,18 +8,20 @@ import java.util.Optional;
  * attestor's own derivation gave the same bytes and the ledger has numbered the order.
  */
 public final class AttestFlow {
+    static final String OBSERVES = "the stack only observes, so no approval counts and nothing is applied";
+
     private AttestFlow() {}
 
     /** Decides the one next step. */
     public static FlowDecision<AttestStep> decide(AttestSnapshot seen) {
         return switch (seen.stage()) {
-            case NEW, PENDING, OPEN, PLANNING -> early(seen);
+            case NEW, PENDING, OPEN, PLANNING, REVIEWED -> early(seen);
             case REFUSED -> seen.granted() ? early(seen) : refused(seen);
             case REJECTED -> seen.granted() ? early(seen) : attested(seen);
             case AWAITING_APPROVAL -> attested(seen);
             case APPROVED -> OrderFlow.approved(seen);
             case APPLYING -> OrderFlow.applying(seen);
-            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED -> ended(seen);
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED -> ended(seen);
         };
     }
 
@@ -45,6 +48,9 @@ public final class AttestFlow {
     private static FlowDecision<AttestStep> attested(AttestSnapshot seen) {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return waits(not.why(), Actor.PLATFORM);
+        }
+        if (seen.mode() == StackMode.OBSERVE) {
+            return waits(OBSERVES, Actor.HOLDPOINT);
         }
         if (seen.basis().stale().isPresent()) {
             return waits(seen.basis().stale().get(), Actor.HOLDPOINT);

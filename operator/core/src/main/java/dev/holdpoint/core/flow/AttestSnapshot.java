@@ -1,5 +1,6 @@
 package dev.holdpoint.core.flow;
 
+import dev.holdpoint.core.apply.StackMode;
 import java.util.Optional;
 
 /**
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param unmerged whether the stack still waits for this order's merge
  * @param groupHold why the other stacks that are planned together with this one delay its order
  * @param stop whether a person has stopped the apply
+ * @param mode whether the stack only observes
  */
 public record AttestSnapshot(
         FlowPhase stage,
@@ -47,4 +49,5 @@ public record AttestSnapshot(
         boolean mergedSeen,
         boolean unmerged,
         LazyFact<Optional<Hold>> groupHold,
-        StopView stop) {}
+        StopView stop,
+        StackMode mode) {}

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.flow;
 
+import dev.holdpoint.core.apply.StackMode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,7 @@ import java.util.Optional;
  * @param missingPermission why the commit may not be planned yet; empty if it needs no permission or has it
  * @param unplannedMembers the other stacks of a split change that have no plan yet, if this change's commit is on no branch
  * @param turn the change's turn in the plan queue; reading it joins the queue
+ * @param mode whether the stack only observes
  */
 public record ControllerSnapshot(
         FlowPhase stage,
@@ -72,4 +74,5 @@ public record ControllerSnapshot(
         LazyFact<GroupFlow> group,
         LazyFact<Optional<Hold>> missingPermission,
         LazyFact<List<String>> unplannedMembers,
-        LazyFact<QueueTurn> turn) {}
+        LazyFact<QueueTurn> turn,
+        StackMode mode) {}

@@ -50,10 +50,12 @@ final class EndFlow {
             case WITHDRAWN -> seen.withdrawal().map(why -> "withdrawn: " + why).orElse("withdrawn");
             case SUPERSEDED ->
                 seen.supersededBy().map(other -> "superseded by " + other).orElse("superseded");
-            case EXPIRED -> Flow.EXPIRED;
+            case EXPIRED -> Flow.expired(seen);
+            case MERGED -> ObserveFlow.MERGED;
             case APPLIED -> "applied and merged";
             case FAILED -> seen.failure().orElse("the apply run failed; open a new change");
-            case NEW, PENDING, OPEN, PLANNING, REFUSED, AWAITING_APPROVAL, REJECTED, APPROVED, APPLYING -> "ended";
+            case NEW, PENDING, OPEN, PLANNING, REFUSED, AWAITING_APPROVAL, REJECTED, APPROVED, APPLYING, REVIEWED ->
+                "ended";
         };
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.flow;
 
+import dev.holdpoint.core.apply.StackMode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +22,6 @@ public final class Flow {
 
     static final String NEW_CHANGE = "open a new change that names this one in spec.supersedes";
 
-    static final String EXPIRED = "expired: it was not approved and applied in time";
-
     private Flow() {}
 
     /** Decides the one next step. */
@@ -42,11 +41,12 @@ public final class Flow {
                         .orElseGet(() -> early(seen, now, PlanningFlow::decide));
             case REFUSED -> early(seen, now, Flow::refused);
             case AWAITING_APPROVAL -> early(seen, now, Flow::awaiting);
+            case REVIEWED -> early(seen, now, ObserveFlow::reviewed);
             case REJECTED -> early(seen, now, Flow::rejected);
             case APPROVED -> early(seen, now, Flow::approved);
             case APPLYING -> decision(new Step.Wait(), "the apply run holds the lock", Actor.HOLDPOINT);
             case APPLIED -> EndFlow.applied(seen, now);
-            case FAILED, WITHDRAWN, SUPERSEDED, EXPIRED -> EndFlow.ended(seen);
+            case FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED -> EndFlow.ended(seen);
         };
     }
 
@@ -58,6 +58,9 @@ public final class Flow {
     private static FlowDecision<Step> early(
             ControllerSnapshot seen, Instant now, Function<ControllerSnapshot, FlowDecision<Step>> otherwise) {
         boolean started = !(seen.apply() instanceof ApplyRun.NotStarted);
+        if (seen.mode() == StackMode.OBSERVE && seen.merged() && !started) {
+            return decision(new Step.End(FlowPhase.MERGED), ObserveFlow.MERGED, Actor.NOBODY);
+        }
         if (seen.withdrawal().isPresent() && (!started || isGoneUnclaimed(seen.apply()))) {
             return decision(
                     new Step.End(FlowPhase.WITHDRAWN),
@@ -74,12 +77,18 @@ public final class Flow {
                     Actor.NOBODY);
         }
         if (seen.expires().isPresent() && !now.isBefore(seen.expires().get())) {
-            return decision(new Step.End(FlowPhase.EXPIRED), EXPIRED, Actor.NOBODY);
+            return decision(new Step.End(FlowPhase.EXPIRED), expired(seen), Actor.NOBODY);
         }
         return switch (seen.settings()) {
             case SettingsStanding.InForce in -> inTurn(seen, otherwise.apply(seen));
             case SettingsStanding.NotInForce not -> decision(new Step.Wait(), not.why(), not.next());
         };
+    }
+
+    static String expired(ControllerSnapshot seen) {
+        return seen.mode() == StackMode.OBSERVE
+                ? ObserveFlow.EXPIRED
+                : "expired: it was not approved and applied in time";
     }
 
     /** Scans, pushes, the pull request and every run follow from these steps, so only they wait for a turn. */
@@ -129,19 +138,24 @@ public final class Flow {
         if (seen.source() instanceof SourceStatus.Unbuilt) {
             return decision(new Step.BeginPlanning(seen.round() + 1), "the edits have changed", Actor.HOLDPOINT);
         }
+        if (seen.mode() == StackMode.OBSERVE) {
+            return ObserveFlow.stays(seen, ObserveFlow.REFUSED, Actor.REQUESTER);
+        }
         String better = seen.fixed() ? NEW_CHANGE : "push a corrected version";
         return newRound(seen, "refused; " + better + ", or withdraw", Actor.REQUESTER);
     }
 
     private static FlowDecision<Step> awaiting(ControllerSnapshot seen) {
-        return lost(seen).orElseGet(() -> newRound(seen, "waiting for approvals", Actor.APPROVERS));
+        return seen.mode() == StackMode.OBSERVE
+                ? ObserveFlow.replan(seen)
+                : lost(seen).orElseGet(() -> newRound(seen, "waiting for approvals", Actor.APPROVERS));
     }
 
     /**
      * What people voted on is not there any more: our branch went, or what the agent pushed did, and nobody could merge it.
      * The next round makes it again, or refuses it with what to do.
      */
-    private static Optional<FlowDecision<Step>> lost(ControllerSnapshot seen) {
+    static Optional<FlowDecision<Step>> lost(ControllerSnapshot seen) {
         Optional<String> why = switch (seen.source()) {
             case SourceStatus.Unbuilt unbuilt -> Optional.of("the change's branch was deleted; creating it again");
             case SourceStatus.Refused refused ->
@@ -153,7 +167,9 @@ public final class Flow {
     }
 
     private static FlowDecision<Step> rejected(ControllerSnapshot seen) {
-        return newRound(seen, "rejected by a reviewer", Actor.REQUESTER);
+        return seen.mode() == StackMode.OBSERVE
+                ? ObserveFlow.replan(seen)
+                : newRound(seen, "rejected by a reviewer", Actor.REQUESTER);
     }
 
     /** A round ends when its inputs, its settings or its state change, and only then. */
@@ -203,7 +219,7 @@ public final class Flow {
                         new Step.Wait(),
                         "the apply run is gone; waiting for the attestor to record the result",
                         Actor.HOLDPOINT);
-            case ApplyRun.NotStarted not -> apply(seen);
+            case ApplyRun.NotStarted not -> seen.mode() == StackMode.OBSERVE ? ObserveFlow.replan(seen) : apply(seen);
         };
     }
 

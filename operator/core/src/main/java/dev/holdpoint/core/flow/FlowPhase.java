@@ -15,13 +15,16 @@ public enum FlowPhase {
     FAILED,
     WITHDRAWN,
     SUPERSEDED,
-    EXPIRED;
+    EXPIRED,
+    REVIEWED,
+    MERGED;
 
     /** True when no edge leads on from here. */
     public boolean isEnd() {
         return switch (this) {
-            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED -> true;
-            case NEW, PENDING, OPEN, PLANNING, REFUSED, AWAITING_APPROVAL, APPROVED, REJECTED, APPLYING -> false;
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED -> true;
+            case NEW, PENDING, OPEN, PLANNING, REFUSED, AWAITING_APPROVAL, APPROVED, REJECTED, APPLYING, REVIEWED ->
+                false;
         };
     }
 }

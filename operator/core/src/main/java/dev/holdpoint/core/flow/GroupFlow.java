@@ -167,7 +167,7 @@ public record GroupFlow(List<GroupMember> members) {
         return switch (progress) {
             case UNPLANNABLE, FAILED, STOPPED -> Actor.REQUESTER;
             case UNAPPROVED -> Actor.APPROVERS;
-            case PLANNING, APPROVED, DELAYED, STARTING, APPLYING, APPLIED -> Actor.HOLDPOINT;
+            case PLANNING, APPROVED, DELAYED, STARTING, APPLYING, APPLIED, REVIEWED -> Actor.HOLDPOINT;
         };
     }
 }

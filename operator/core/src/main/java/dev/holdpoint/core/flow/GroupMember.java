@@ -43,7 +43,9 @@ public record GroupMember(
         APPLYING("being applied"),
         APPLIED("applied"),
         FAILED("failed"),
-        STOPPED("refused, rejected or ended");
+        STOPPED("refused, rejected or ended"),
+        /** The stack only observes. Such stacks are never planned together with others. */
+        REVIEWED("reviewed as advice");
 
         private final String words;
 

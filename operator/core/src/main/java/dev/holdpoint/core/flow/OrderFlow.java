@@ -3,6 +3,7 @@ package dev.holdpoint.core.flow;
 import static dev.holdpoint.core.flow.AttestFlow.decision;
 import static dev.holdpoint.core.flow.AttestFlow.waits;
 
+import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.flow.AttestStep.MarkFailed.Done;
 import java.util.Optional;
 
@@ -66,6 +67,9 @@ final class OrderFlow {
         boolean waiting = seen.apply() instanceof ApplyRun.Starting
                 || seen.apply() instanceof ApplyRun.Started
                 || seen.apply() instanceof ApplyRun.Idle;
+        if (waiting && seen.mode() == StackMode.OBSERVE) {
+            return waits(AttestFlow.OBSERVES, Actor.HOLDPOINT);
+        }
         if (waiting && seen.heldBack().isPresent()) {
             return waits(seen.heldBack().get(), Actor.PLATFORM);
         }

@@ -7,6 +7,7 @@ import static dev.holdpoint.core.flow.Flow.decision;
 import static dev.holdpoint.core.flow.Flow.newRound;
 import static dev.holdpoint.core.flow.Flow.refuse;
 
+import dev.holdpoint.core.apply.StackMode;
 import java.util.List;
 import java.util.Optional;
 
@@ -193,6 +194,9 @@ final class PlanningFlow {
                         "refused by " + refused.findings() + (refused.findings() == 1 ? " rule" : " rules"),
                         Actor.REQUESTER);
             case Judgement.HeldElsewhere held -> refuse(held.findings());
+            case Judgement.Asks asks
+            when seen.mode() == StackMode.OBSERVE ->
+                decision(new Step.MarkReviewed(), ObserveFlow.REVIEWED, Actor.NOBODY);
             case Judgement.Asks asks ->
                 decision(new Step.MarkAwaitingApproval(), "the plan is ready for review", Actor.APPROVERS);
         };

@@ -10,8 +10,16 @@ public sealed interface SourceStatus {
     /** The branch stands and holds exactly these edits. */
     record Built(String changeCommit) implements SourceStatus {}
 
-    /** The pushed branch moved, or our branch was moved by somebody: the edits are other ones now. */
-    record Moved(String why) implements SourceStatus {}
+    /**
+     * The pushed branch moved, or our branch was moved by somebody: the edits are other ones now.
+     *
+     * @param byBase whether the edits are the same, and only the base branch has changed the stack's inputs
+     */
+    record Moved(String why, boolean byBase) implements SourceStatus {
+        public Moved(String why) {
+            this(why, false);
+        }
+    }
 
     /** The edits may not be made. */
     record Refused(List<Objection> findings) implements SourceStatus {}

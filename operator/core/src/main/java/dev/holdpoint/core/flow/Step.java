@@ -37,6 +37,9 @@ public sealed interface Step {
     /** Put the plan before the reviewers. */
     record MarkAwaitingApproval() implements Step {}
 
+    /** Say in the status that the review is published as advice. */
+    record MarkReviewed() implements Step {}
+
     /** Refuse, with findings that say what to do instead. */
     record Refuse(List<Objection> findings) implements Step {}
 

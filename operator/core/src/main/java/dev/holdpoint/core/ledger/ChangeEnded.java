@@ -33,7 +33,8 @@ public record ChangeEnded(
         FAILED("Failed", EntryKind.FAILED),
         WITHDRAWN("Withdrawn", EntryKind.ENDED),
         SUPERSEDED("Superseded", EntryKind.ENDED),
-        EXPIRED("Expired", EntryKind.ENDED);
+        EXPIRED("Expired", EntryKind.ENDED),
+        MERGED("Merged", EntryKind.ENDED);
 
         private final String phase;
         private final EntryKind kind;

@@ -77,7 +77,7 @@ public record StackApply(PlanApproved approved, SettingsDocument settings, Resul
         return switch (end) {
             case APPLIED -> Optional.of(at(proven, Result.APPLIED));
             case FAILED -> Optional.of(at(proven, Result.FAILED));
-            case WITHDRAWN, SUPERSEDED, EXPIRED -> Optional.empty();
+            case WITHDRAWN, SUPERSEDED, EXPIRED, MERGED -> Optional.empty();
         };
     }
 

@@ -3,8 +3,11 @@ package dev.holdpoint.core.approval;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.core.apply.ApplyOrder;
+import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.verdict.Tier;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +29,17 @@ class BallotTest {
         Approval approval = Approval.of(ballot.granted().orElseThrow());
         assertThat(approval.approvers()).containsExactly("alice", "bob");
         assertThat(approval.plan()).isEqualTo(scene.template.pins().plan());
+    }
+
+    @Test
+    void no_approval_becomes_an_order_for_a_stack_that_observes() {
+        Approval approval = Approval.of(
+                judge(scene.recorded(alice, bob), TWO, alice, bob).granted().orElseThrow());
+
+        assertThat(ApplyOrder.of(approval, StackMode.ENFORCE, 1, Optional.of("pod"), "pod"))
+                .isPresent();
+        assertThat(ApplyOrder.of(approval, StackMode.OBSERVE, 1, Optional.of("pod"), "pod"))
+                .isEmpty();
     }
 
     @Test

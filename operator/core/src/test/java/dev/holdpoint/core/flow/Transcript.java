@@ -1,5 +1,6 @@
 package dev.holdpoint.core.flow;
 
+import dev.holdpoint.core.apply.StackMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -88,7 +89,8 @@ final class Transcript {
                 new LazyFact<>(() -> expensive(f, "unplanned").stream().toList()),
                 new LazyFact<>(() -> expensive(f, "position")
                         .<QueueTurn>map(it -> new QueueTurn.Waiting(Integer.parseInt(it)))
-                        .orElseGet(QueueTurn.Granted::new)));
+                        .orElseGet(QueueTurn.Granted::new)),
+                mode(f));
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {
@@ -115,7 +117,12 @@ final class Transcript {
                 new StopView(
                         expensive(f, "stop").map(words -> new StopView.Stop(words, words.contains("kill"))),
                         "yes".equals(f.get("marked")),
-                        new LazyFact<>(() -> expensive(f, "request").isPresent())));
+                        new LazyFact<>(() -> expensive(f, "request").isPresent())),
+                mode(f));
+    }
+
+    private static StackMode mode(Map<String, String> f) {
+        return StackMode.valueOf(f.getOrDefault("mode", "ENFORCE"));
     }
 
     /** The value {@code unasked} fails a decision that reads the fact. */
@@ -161,6 +168,7 @@ final class Transcript {
             case "unbuilt" -> new SourceStatus.Unbuilt();
             case "built" -> new SourceStatus.Built("c1");
             case "moved" -> new SourceStatus.Moved(parts[1]);
+            case "base" -> new SourceStatus.Moved("the base branch moved", true);
             case "refused" -> new SourceStatus.Refused(List.of(objection(parts[1])));
             default -> throw new IllegalArgumentException("source " + text);
         };

@@ -23,12 +23,14 @@ import java.util.Set;
  */
 public record AppliedInputs(String commit, Tree tree, UnappliedCommits unapplied) {
     /**
-     * Empty if the stack was never applied or imported.
+     * Empty if the stack was never applied or imported, or only observes.
      *
      * @throws Stalled if the commit is lost, or the stack's current settings do not allow it to be planned
      */
     public static Optional<AppliedInputs> of(ChangeContext context, RoundDerivation rounds) {
-        return AppliedCommit.of(context, context.stack()).map(last -> of(context, rounds, last));
+        return AppliedCommit.of(context, context.stack())
+                .filter(any -> !context.settings().observes())
+                .map(last -> of(context, rounds, last));
     }
 
     private static AppliedInputs of(ChangeContext context, RoundDerivation rounds, AppliedCommit last) {

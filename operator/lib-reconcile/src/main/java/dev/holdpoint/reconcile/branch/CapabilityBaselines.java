@@ -10,6 +10,7 @@ import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.StackInputs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.context.AllowedCommit;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.ChangeDiff;
@@ -58,8 +59,13 @@ public final class CapabilityBaselines {
                 + recorded
                 + (stack.moduleDownloads == null ? "" : change.changeCommit())
                 + change.tree().digest().hex();
-        Function<Optional<Tree>, PermissionRequest> since =
-                before -> PermissionRequest.between(before, change.tree(), stack, recorded::contains, false);
+        // The ledger records no permission of an observing stack, but the person who allowed its baseline was shown its
+        // providers.
+        boolean allowed = AllowedCommit.of(context, context.stack())
+                .filter(it -> baselines.equals(List.of(it.changeCommit())))
+                .isPresent();
+        Function<Optional<Tree>, PermissionRequest> since = before -> PermissionRequest.between(
+                before, change.tree(), stack, source -> allowed || recorded.contains(source), false);
         PermissionRequest request =
                 found.get(key).orElseGet(() -> compare(context.pinnedBy(change.changeCommit()), baselines, since));
         found.put(key, request);
@@ -96,8 +102,7 @@ public final class CapabilityBaselines {
     /** A signed baseline stops counting once it is applied, so it cannot bring back a capability that was removed since. */
     private static List<String> baselines(ChangeContext context, String base, List<Proven> ledger) {
         Repository repository = context.repository();
-        Optional<AppliedCommit> last = Optional.ofNullable(
-                AppliedCommit.byStack(context.history(), ledger, context.refs()).get(context.stack()));
+        Optional<AppliedCommit> last = AppliedCommit.of(context, context.stack(), ledger);
         // A merge by hand may contain more than was reviewed, so only the change commit itself counts.
         Optional<String> applied = last.flatMap(it -> it.reviewedIn(repository, base));
         Optional<String> signed = Optional.ofNullable(context.settings().stack().getSpec().capabilities.baseline)

@@ -49,8 +49,8 @@ final class ChangeChecks {
         ChangeDiff diff = diff(context, commits.base(), commits.change());
         interests.note(context.uid(), diff);
         if (inputsMoved(context, diff)) {
-            return Found.only(
-                    new SourceStatus.Moved("the base branch changed files of the stack since the change was made"));
+            return Found.only(new SourceStatus.Moved(
+                    "the base branch changed files of the stack since the change was made", true));
         }
         if (baselines.isOutdated(context, diff.base(), context.baseHead())) {
             return Found.only(

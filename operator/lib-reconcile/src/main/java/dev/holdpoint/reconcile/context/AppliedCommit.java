@@ -20,8 +20,16 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, O
 
     /** Empty if the stack was never applied. */
     public static Optional<AppliedCommit> of(ChangeContext context, String stack) {
-        return Optional.ofNullable(byStack(context.history(), context.history().proven(), context.refs())
-                .get(stack));
+        return of(context, stack, context.history().proven());
+    }
+
+    /**
+     * The same as of a part of the ledger. While the context's stack observes, its {@link AllowedCommit} takes the place of an apply.
+     */
+    public static Optional<AppliedCommit> of(ChangeContext context, String stack, List<Proven> entries) {
+        return AllowedCommit.of(context, stack)
+                .or(() -> Optional.ofNullable(
+                        byStack(context.history(), entries, context.refs()).get(stack)));
     }
 
     /**

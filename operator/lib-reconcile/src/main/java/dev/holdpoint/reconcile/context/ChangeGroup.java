@@ -145,6 +145,7 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
             case Applying -> Progress.APPLYING;
             case Applied -> Progress.APPLIED;
             case Failed -> Progress.FAILED;
+            case Reviewed, Merged -> Progress.REVIEWED;
             case Rejected, Withdrawn, Superseded, Expired -> Progress.STOPPED;
         };
     }

@@ -45,7 +45,9 @@ public final class PlanHeads {
     public static boolean isOnSource(InfrastructureChange change) {
         PullRequestSource source = change.getSpec().source.pullRequest;
         PullRequestStatus status = change.getStatus().pullRequest;
-        return source != null && source.branch != null && (status == null || !Objects.equals(status.linked, true));
+        return source != null
+                && (source.branch != null || source.advice != null)
+                && (status == null || !Objects.equals(status.linked, true));
     }
 
     /** Whether Holdpoint alone writes the pull request's branch. */
@@ -121,7 +123,10 @@ public final class PlanHeads {
     /** An earlier change that was deleted may have shown anything. */
     private boolean hasShownNothingElse(PlanStatus plan) {
         PullRequestSource source = change.getSpec().source.pullRequest;
-        if (isMaintained(change) || source.branch.startsWith("holdpoint/") || plan.effectsSince != null) {
+        if (isMaintained(change)
+                || source.advice != null
+                || source.branch.startsWith("holdpoint/")
+                || plan.effectsSince != null) {
             return false;
         }
         List<InfrastructureChange> all = changes.withSameLabel(change, ChangeGroup.LABEL).stream()

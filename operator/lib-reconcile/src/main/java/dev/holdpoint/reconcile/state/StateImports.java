@@ -27,7 +27,10 @@ public final class StateImports {
     public static Optional<byte[]> plannedState(ChangeContext context, StateStore stateStore) {
         return switch (ChangeOperation.of(context.change())) {
             case ChangeOperation.Apply() ->
-                new StateView(context.state()).current().map(stateStore::bytes);
+                new StateView(context.state())
+                        .current()
+                        .filter(any -> !context.settings().observes())
+                        .map(stateStore::bytes);
             case ChangeOperation.Import(var state) -> Optional.of(stateStore.uploaded(context.stack(), state));
             case ChangeOperation.Restore(var state, var from) ->
                 Optional.of(StateRestores.renumbered(context, stateStore.uploaded(context.stack(), state)));
@@ -45,6 +48,11 @@ public final class StateImports {
     public static List<Objection> objections(ChangeContext context) {
         if (source(context).isEmpty()) {
             return List.of();
+        }
+        if (context.settings().observes()) {
+            return List.of(objection(
+                    "the stack " + context.stack() + " only observes, so Holdpoint stores no state for it.",
+                    "Withdraw this change. The cutover of the stack imports its state."));
         }
         List<Objection> found = new ArrayList<>();
         String requester = context.change().getSpec().requester;

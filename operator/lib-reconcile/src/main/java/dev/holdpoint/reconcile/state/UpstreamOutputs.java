@@ -12,6 +12,7 @@ import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.Diagnostic;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.ports.StateOutputs;
 import dev.holdpoint.ports.UpstreamStates;
 import dev.holdpoint.reconcile.BoundedCache;
@@ -59,6 +60,17 @@ public final class UpstreamOutputs {
         long bytes = 0;
         for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
             StackSpec upstream = demandConsent(context, name);
+            if (upstream.observes() && context.settings().observes()) {
+                continue;
+            }
+            if (upstream.observes()
+                    && UpstreamChain.current(ports.stateStore(), name).isPresent()) {
+                throw stalled(
+                        context,
+                        name,
+                        name + " only observes, so its stored state is outdated",
+                        "let both stacks observe, or neither");
+            }
             UpstreamChain.of(ports.settings(), ports.stateStore(), name)
                     .ifPresent(chain -> outputs.put(
                             name, StateOutputs.withSecretMarks(chain.outputs(), secretVariables(name, upstream))));
@@ -72,6 +84,17 @@ public final class UpstreamOutputs {
             }
         }
         return new UpstreamStates(outputs);
+    }
+
+    /** The upstreams whose outputs the plan run reads from the team's backend itself. Only an observing stack has any. */
+    public Map<String, StateBackend> backends(ChangeContext context) {
+        Map<String, StateBackend> backends = new HashMap<>();
+        if (context.settings().observes()) {
+            StackUpstreams.names(context.settings().stack().getSpec())
+                    .forEach(name -> StateBackend.of(demandConsent(context, name))
+                            .ifPresent(backend -> backends.put(name, backend)));
+        }
+        return backends;
     }
 
     private Set<String> secretVariables(String name, StackSpec stack) {

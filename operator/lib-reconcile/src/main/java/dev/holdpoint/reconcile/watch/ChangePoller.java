@@ -42,7 +42,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChangePoller implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ChangePoller.class);
-    private static final Pattern OWN = Pattern.compile("refs/(?:heads/|tags/)?holdpoint/(?:_pr/)?([^/]+/[^/_]+).*");
+    private static final Pattern OWN =
+            Pattern.compile("refs/(?:heads/|tags/)?holdpoint/(?!_baselines/)(?:_pr/)?([^/]+/[^/_]+).*");
 
     /** Limits the load that requested polls cause, and outlasts the operator's cache of refs. */
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);

@@ -6,6 +6,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunVariables;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateBackend;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +58,10 @@ public final class CloudEnvironment {
                 all.put(RunVariables.AWS_CONFIG, AwsConfigFile.text(stack, kind, spec.cloud, all));
             }
             addTools(spec, all);
+        }
+        if (kind == RunKind.PLAN) {
+            StateBackend.of(spec)
+                    .ifPresent(backend -> all.put(RunVariables.BACKEND, StateBackend.encode(Map.of(stack, backend))));
         }
         return all;
     }

@@ -4,7 +4,10 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.StackSource;
+import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.ports.StateHead;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,5 +51,31 @@ public record Evidence(
     public Evidence {
         remarks = List.copyOf(remarks);
         scan = List.copyOf(scan);
+    }
+
+    /** For a stack that observes: the same on the state that its run read from the team's backend, with a remark that says so. */
+    Evidence observing(StateBackend backend, Optional<byte[]> read) {
+        String address = "`" + backend.address().replace('`', '\'') + "`";
+        List<String> all = new ArrayList<>(remarks);
+        all.addFirst(read.flatMap(StateHead::read)
+                .map(head -> "Planned against serial " + head.serial() + " of the state in " + address)
+                .orElse("The run found no state in " + address
+                        + ". If this stack has resources, correct its `observe`"));
+        return new Evidence(
+                change,
+                settings,
+                lifts,
+                disposable,
+                standing,
+                all,
+                planJson,
+                planFile,
+                read,
+                false,
+                source,
+                quiet,
+                scan,
+                tree,
+                baseTree);
     }
 }

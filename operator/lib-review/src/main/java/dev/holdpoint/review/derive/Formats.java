@@ -26,6 +26,9 @@ public interface Formats {
      */
     PlanFileReading planFile(byte[] file, String root);
 
+    /** The state that a plan file's backend gave it; empty if there was none, or if the file cannot be read. */
+    Optional<byte[]> startingState(byte[] file);
+
     /** What the apply of a plan file would do; empty if it cannot be read. */
     Optional<PlanEffects> effects(byte[] file);
 

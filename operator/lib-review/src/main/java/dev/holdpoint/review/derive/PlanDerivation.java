@@ -22,6 +22,7 @@ import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.StateFacts;
 import dev.holdpoint.ports.PlanBundle;
+import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.review.text.DataLoss;
 import dev.holdpoint.review.text.PlanSummary;
 import dev.holdpoint.review.text.Redactor;
@@ -61,6 +62,16 @@ public final class PlanDerivation implements Derivation {
 
     @Override
     public Derived derive(Evidence evidence) {
+        // Holdpoint has no state of a stack that observes, apart from the one inside each plan.
+        return judge(StateBackend.of(evidence.settings().stack().getSpec())
+                .map(backend -> evidence.observing(
+                        backend,
+                        PlanBundle.read(evidence.planFile())
+                                .flatMap(bundle -> formats.startingState(bundle.planFile()))))
+                .orElse(evidence));
+    }
+
+    private Derived judge(Evidence evidence) {
         SettingsInForce settings = evidence.settings();
         StackSpec stack = settings.stack().getSpec();
         EffectivePolicy terms = EffectivePolicies.of(

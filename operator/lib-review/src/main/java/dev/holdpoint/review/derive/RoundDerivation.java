@@ -170,7 +170,9 @@ public final class RoundDerivation {
         SortedMap<String, byte[]> files = new TreeMap<>();
         files.put(folder + "REVIEW.md", derived.review());
         files.put(folder + "plan.json", derived.planJson());
-        files.put(folder + "APPROVE.txt", template.render());
+        if (!sources.settings().observes()) {
+            files.put(folder + "APPROVE.txt", template.render());
+        }
         return new Preview(derived, template, files);
     }
 

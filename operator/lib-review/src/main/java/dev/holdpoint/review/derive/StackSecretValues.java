@@ -62,7 +62,9 @@ public final class StackSecretValues {
         StackSecretValues secrets = new StackSecretValues(store, name, stack);
         try {
             secrets.values(kind);
-            secrets.values(RunKind.APPLY);
+            if (!stack.observes()) {
+                secrets.values(RunKind.APPLY);
+            }
             return Optional.empty();
         } catch (Stalled e) {
             return Optional.of(e.getMessage());

@@ -1,13 +1,17 @@
 package dev.holdpoint.review.engine;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.review.derive.Formats;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 
 /** The formats of Terraform and OpenTofu, which are one in what we read of them. */
 public final class EngineFormats implements Formats {
@@ -34,6 +38,23 @@ public final class EngineFormats implements Formats {
     @Override
     public PlanFileReading planFile(byte[] file, String root) {
         return read(PlanFile.open(file), root, PlanFileContents::of);
+    }
+
+    @Override
+    public Optional<byte[]> startingState(byte[] file) {
+        return PlanFile.open(file) instanceof PlanFile.Opening.Opened(var plan)
+                        && !plan.prior().lineage().isEmpty()
+                ? Optional.of(withIdentity(plan.previousState(), plan.prior()))
+                : Optional.empty();
+    }
+
+    /** The engines write lineage and serial only into a plan's refreshed state. In both states, they precede all other data. */
+    private static byte[] withIdentity(byte[] state, StateHead head) {
+        String lineage = new String(JsonStringEncoder.getInstance().quoteAsString(head.lineage()));
+        return new String(state, StandardCharsets.UTF_8)
+                .replaceFirst("\"serial\": ?[0-9]+", "\"serial\":" + head.serial())
+                .replaceFirst("\"lineage\": ?\"[^\"]*\"", Matcher.quoteReplacement("\"lineage\":\"" + lineage + "\""))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

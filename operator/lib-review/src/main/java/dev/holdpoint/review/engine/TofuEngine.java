@@ -11,12 +11,14 @@ import dev.holdpoint.ports.Engine;
 import dev.holdpoint.ports.EngineReport;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +138,28 @@ public final class TofuEngine implements Engine {
     }
 
     @Override
+    public Map<String, String> backendEnvironment(Map<String, String> usual, Path data, StateBackend backend) {
+        Map<String, String> environment = new HashMap<>(usual);
+        // These are for the sidecar, and a team's HTTP backend would get its password.
+        environment.keySet().removeIf(name -> name.startsWith("TF_HTTP_"));
+        environment.put("TF_DATA_DIR", data.toString());
+        backend.selectedWorkspace().ifPresent(name -> environment.put("TF_WORKSPACE", name));
+        return environment;
+    }
+
+    @Override
+    public List<String> initBackend(Map<String, String> secretArguments) {
+        List<String> arguments = new ArrayList<>();
+        secretArguments.forEach((name, value) -> arguments.add("-backend-config=" + name + "=" + value));
+        return command("init", arguments, "-no-color", "-input=false", "-lock=false");
+    }
+
+    @Override
+    public List<String> pullState() {
+        return List.of("state", "pull", "-no-color");
+    }
+
+    @Override
     public List<String> plan(Path planFile, Options options) {
         return command("plan", options.plan(), "-json", "-input=false", "-out=" + planFile);
     }
@@ -177,6 +201,11 @@ public final class TofuEngine implements Engine {
     @Override
     public String logText(String line) {
         return EngineLogText.of(line);
+    }
+
+    @Override
+    public Set<String> secrets(byte[] state) {
+        return StateJson.read(state) instanceof StateReading.Sound(var sound) ? sound.secrets() : Set.of();
     }
 
     @Override

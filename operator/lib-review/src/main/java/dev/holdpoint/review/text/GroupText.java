@@ -46,7 +46,13 @@ public record GroupText(String marker, int followUp, String commit, List<Section
 
         /** Whether its plan is put off until the stacks that it reads are applied. */
         public boolean isDeferred() {
-            return member.isDeferred();
+            return member.isDeferred() && !isAdvice();
+        }
+
+        private boolean isAdvice() {
+            return change.filter(it ->
+                            it.getSpec().source.pullRequest != null && it.getSpec().source.pullRequest.advice != null)
+                    .isPresent();
         }
 
         public boolean isStopped() {
@@ -121,6 +127,9 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                         && !it.state().startsWith("Approved"))) {
             return "Waiting for approval";
         }
+        if (count(Progress.REVIEWED) > 0) {
+            return has("Merged") ? "Merged" : "Reviewed";
+        }
         if (count(Progress.APPLYING) > 0) {
             return "Applying";
         }
@@ -188,6 +197,9 @@ public record GroupText(String marker, int followUp, String commit, List<Section
     }
 
     private String next() {
+        if (sections.stream().anyMatch(Section::isAdvice)) {
+            return "";
+        }
         if (count(Progress.APPLIED) > 0) {
             return count(Progress.APPLIED) == sections.size()
                     ? ""

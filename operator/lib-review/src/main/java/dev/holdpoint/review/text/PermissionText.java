@@ -69,7 +69,9 @@ public final class PermissionText {
                         ? "\nTo allow the plan, comment:\n\n`/holdpoint allow " + permission.commit
                                 + "`\n\nOr run this in a clone:\n\n" + signed
                         : "\nTo allow the plan, run this in a clone:\n\n" + signed)
-                + "\nThis is not an approval.\n";
+                + (new StateText(change.getStatus()).isAdvice()
+                        ? "\nThe merge does not wait for this. If this commit is allowed and merged, later pull requests need no permission for its capabilities.\n"
+                        : "\nThis is not an approval.\n");
         return before + CommitDiffText.of(diff, room - before.length() - after.length()) + after;
     }
 }

@@ -25,6 +25,8 @@ public final class PullRequestNotices {
         EDITED("Holdpoint ignores edited comments, because others can edit them. Post the command as a new comment."),
         NO_APPROVAL(
                 "No comment approves or applies. Approve as the plan's comment describes; Holdpoint then applies and merges."),
+        ONLY_OBSERVED(
+                "Holdpoint only observes here: its review is advice, and nothing can be approved. Merge and apply as usual."),
         TOO_MANY("A change can replace at most 64 resources, with addresses of at most 512 characters."),
         NOT_YOURS("Only the pull request's author and the stack's approvers can do this."),
         OTHER_COMMIT(

@@ -81,7 +81,10 @@ public final class PullRequestText {
         return marker() + MarkdownText.code(RosterNames.of(roster, change.getSpec().requester))
                 + " asks to change the stack "
                 + MarkdownText.code(change.getSpec().stacks.getFirst()) + ":\n\n" + block(change.getSpec().reasoning)
-                + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Close this pull request to withdraw the change.\n";
+                + (state.isAdvice()
+                        ? "\nHoldpoint only reviews this stack. Merge and apply as usual."
+                        : "\nDo not merge by hand: Holdpoint applies the approved plan, then merges.")
+                + " Close this pull request to withdraw the change.\n";
     }
 
     /** The state in a few words of our own, for the commit status. */

@@ -39,6 +39,9 @@ public final class Review {
 
     static final String NOTES = "Notes";
 
+    private static final String ONLY_ADVICE =
+            "\nThis stack only observes. Nothing can be approved here, and Holdpoint blocks, applies and merges nothing. Merge and apply as usual.\n";
+
     private static final Set<String> WEAKER = Set.of("protection-lowered", "backup-lowered");
     private static final Set<String> EXPOSURE = Set.of(
             "network-exposure", "identity-widened", "plan-role-writes", "secret-published", "provider-retargeted");
@@ -130,7 +133,7 @@ public final class Review {
                 .ifPresent(
                         subject -> page.add(" Change " + MarkdownText.code(subject.namespace() + "/" + subject.name())
                                 + ", round " + subject.round() + "."));
-        page.add("\n").add(alerts.markdown());
+        page.add("\n").add(model.advice() ? ONLY_ADVICE : "").add(alerts.markdown());
         // At the top, because people approve without scrolling.
         List<String> confirm = ReviewClosing.canBeApproved(model) ? DataLoss.toConfirm(model) : List.of();
         page.add(confirm.isEmpty() ? "" : "\n" + DataLoss.request(confirm));

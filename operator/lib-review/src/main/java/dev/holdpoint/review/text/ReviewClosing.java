@@ -41,6 +41,7 @@ final class ReviewClosing {
     /** Whether the review has a "How to approve" section. */
     static boolean canBeApproved(ReviewModel model) {
         return model.subject().isPresent()
+                && !model.advice()
                 && !(model.verdict() instanceof Verdict.Refused)
                 && (model.quorum().required() > 0 || model.standing().isPresent());
     }

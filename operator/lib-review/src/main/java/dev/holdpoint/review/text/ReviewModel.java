@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param place the stack and its stage, for display
  * @param remarks notes for the top of the review, such as who may approve
  * @param forgeReviews whether the pull request's review buttons count
+ * @param advice whether the stack only observes, so that nobody is asked to approve
  */
 public record ReviewModel(
         CheckInput seen,
@@ -33,7 +34,8 @@ public record ReviewModel(
         Optional<Subject> subject,
         String place,
         List<String> remarks,
-        boolean forgeReviews) {
+        boolean forgeReviews,
+        boolean advice) {
     public ReviewModel {
         remarks = List.copyOf(remarks);
     }
@@ -48,13 +50,14 @@ public record ReviewModel(
             Optional<Subject> subject,
             String place,
             List<String> remarks) {
-        this(seen, verdict, quorum, standing, redactor, subject, place, remarks, false);
+        this(seen, verdict, quorum, standing, redactor, subject, place, remarks, false, false);
     }
 
     /** The same, with the stack's choice of how people approve. */
     public ReviewModel on(StackSpec stack) {
         boolean count = stack.forgeReviews == ForgeReviews.Count;
-        return new ReviewModel(seen, verdict, quorum, standing, redactor, subject, place, remarks, count);
+        return new ReviewModel(
+                seen, verdict, quorum, standing, redactor, subject, place, remarks, count, stack.observes());
     }
 
     /** The remarks, and notes on guard entries that match nothing. */

@@ -18,12 +18,24 @@ public final class Sentences {
 
     /** The first line: the verdict, and whether the stack is disposable. */
     public static String headline(ReviewModel model) {
-        return verdict(model)
+        return (model.advice() ? advice(model) : verdict(model))
                 + model.seen()
                         .terms()
                         .disposable()
                         .map(until -> " This stack is disposable until " + until + ".")
                         .orElse("");
+    }
+
+    private static String advice(ReviewModel model) {
+        int required = model.quorum().required();
+        return "Advice: this plan would "
+                + (model.verdict() instanceof Verdict.Refused
+                        ? "be refused."
+                        : "need "
+                                + (required == 0
+                                        ? "no approval"
+                                        : required == 1 ? "one approval" : required + " approvals")
+                                + " (tier " + word(model.verdict().tier().name()) + ").");
     }
 
     private static String verdict(ReviewModel model) {

@@ -30,13 +30,17 @@ record StateText(ChangeStatus status) {
     private static final String PROFILE = " (profile: evaluation)";
 
     private static final Set<Phase> ENDS =
-            EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired);
+            EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired, Phase.Merged);
     private static final int MAX_IGNORED = 10;
     private static final int MAX_CAUSES = 20;
     private static final int LONGEST_CAUSE = 300;
 
     boolean hasEnded() {
         return ENDS.contains(status.phase);
+    }
+
+    boolean isAdvice() {
+        return Boolean.TRUE.equals(status.observed);
     }
 
     /** A change keeps the phase AwaitingApproval while something other than approvals blocks it. */
@@ -68,7 +72,9 @@ record StateText(ChangeStatus status) {
             case Pending, Open, Planning ->
                 PermissionText.awaited(status).isPresent() ? WAITS_FOR_PERMISSION : "Planning";
             case AwaitingApproval, Approved -> needsApprovals() ? approvalsSoFar() : approved();
-            case Refused -> "Refused";
+            case Refused -> isAdvice() ? "Would be refused" : "Refused";
+            case Reviewed -> "Reviewed";
+            case Merged -> "Merged";
             case Rejected -> "Rejected";
             case Applying -> "Applying";
             case Applied -> needsPerson() ? NOT_MERGED : "Applied";
@@ -96,11 +102,14 @@ record StateText(ChangeStatus status) {
 
     /** The rest of the first line, each part after a separator. */
     String facts() {
+        if (isAdvice()) {
+            return " · advice only";
+        }
         return switch (status.phase) {
             case Pending, Open, Planning, AwaitingApproval, Approved, Applying -> approvers();
             case Refused -> " · nothing will be applied";
             case Applied, Failed -> approvers() + serials();
-            case Rejected, Withdrawn, Superseded, Expired -> "";
+            case Rejected, Withdrawn, Superseded, Expired, Reviewed, Merged -> "";
         };
     }
 
@@ -113,7 +122,7 @@ record StateText(ChangeStatus status) {
             case Pending, Open, Planning -> queued() + blocked();
             case Applying -> blocked();
             case AwaitingApproval, Approved -> (needsApprovals() ? blocked() : waiting()) + uncounted();
-            case Refused -> "";
+            case Refused, Reviewed, Merged -> "";
             case Applied -> needsPerson() ? notMerged() : "";
             case Rejected, Withdrawn, Superseded, Expired -> quotedMessage();
             case Failed -> quotedMessage() + orphans();

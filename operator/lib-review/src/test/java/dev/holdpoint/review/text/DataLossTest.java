@@ -28,7 +28,8 @@ class DataLossTest {
                 it.subject(),
                 it.place(),
                 it.remarks(),
-                true);
+                true,
+                false);
     }
 
     @Test

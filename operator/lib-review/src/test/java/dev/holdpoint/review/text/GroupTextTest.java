@@ -34,7 +34,8 @@ class GroupTextTest {
                 it.subject(),
                 "Stack " + stack + ".",
                 all,
-                true));
+                true,
+                false));
         InfrastructureChange change = PullRequestTextTest.change(
                 stack, progress == Progress.APPLIED ? Phase.Applied : Phase.AwaitingApproval);
         change.getMetadata().setName(stack);

@@ -74,7 +74,8 @@ class ReviewLayoutTest {
                 it.subject(),
                 it.place(),
                 remarks,
-                true));
+                true,
+                false));
     }
 
     @ParameterizedTest

@@ -151,7 +151,12 @@ final class GateWaits {
             throw refused;
         }
         return intent(history, approval)
-                .flatMap(intent -> ApplyOrder.of(approval, intent.order(), Optional.of(intent.pod()), subject.podUid()))
+                .flatMap(intent -> ApplyOrder.of(
+                        approval,
+                        context.settings().mode(),
+                        intent.order(),
+                        Optional.of(intent.pod()),
+                        subject.podUid()))
                 .orElse(null);
     }
 

@@ -101,6 +101,9 @@ final class OrderObservation {
 
     private Look look(ChangeContext context, byte[] planJson) {
         isImport = ChangeOperation.of(context.change()).storesState();
+        if (context.settings().observes()) {
+            return Look.stops("the stack " + context.stack() + " only observes, so nothing is applied to it");
+        }
         // The status may be that of a restored etcd; the ledger is not restored with it.
         if (context.hasEnded()) {
             return Look.stops("the ledger says that this change has ended; its status is an older one");
