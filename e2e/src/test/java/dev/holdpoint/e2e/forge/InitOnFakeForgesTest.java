@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.init.AwsApplyRoles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,6 +102,59 @@ class InitOnFakeForgesTest {
             assertThat(bot.path("emails").toString()).contains("+renovate[bot]@users.noreply.");
             assertThat(pc.stack("infra").path("requesters").toString()).contains("holdpoint-agents:*");
             assertThat(pc.stack("infra").path("forgeReviews").asText()).isEqualTo("Count");
+        }
+    }
+
+    @Test
+    void stacks_that_observe_get_their_backend_and_no_apply_role_until_the_cutover() throws Exception {
+        try (GitLabRepository gitlab = GitLabRepository.premium(Files.createDirectory(temp.resolve("forge")))) {
+            String root = """
+        terraform {
+          backend "s3" {
+            bucket         = "states"
+            key            = "%s.tfstate"
+            region         = "eu-west-1"
+            dynamodb_table = "locks"
+          }
+        }
+        resource "terraform_data" "web" {}
+        """;
+            pc.push(
+                    gitlab.gitUrl(),
+                    gitlab.token("ada"),
+                    gitlab.caFile(),
+                    Map.of("web/main.tf", root.formatted("web"), "dns/main.tf", root.formatted("dns")));
+            gitlab.account("ada").sshKeys = List.of(pc.key(".ssh/id_ed25519"));
+            pc.environment.putAll(Map.of(
+                    "HOLDPOINT_TOKEN", gitlab.token("operator"), "HOLDPOINT_READER_TOKEN", gitlab.token("mallory")));
+
+            Cli run = init(
+                    gitlab,
+                    "--approver",
+                    "ada",
+                    "--observe",
+                    "--aws-account",
+                    "web=123456789012",
+                    "--aws-plan-role",
+                    "dns=arn:aws:iam::123456789012:role/read");
+
+            assertThat(run.exit()).as(run.output()).isZero();
+            assertThat(pc.verify().exit()).isZero();
+            assertThat(run.output())
+                    .contains("web: s3 states/web.tfstate", "Change no rule of main")
+                    .doesNotContain("state import", "require the status", "is an administrator");
+            assertThat(pc.stack("web").at("/observe/config").findValuesAsText("name"))
+                    .containsExactly("bucket", "key", "region");
+            assertThat(pc.stack("web").has("existingState")).isFalse();
+            assertThat(pc.stack("dns").at("/cloud/plan").toString()).contains("role/read");
+            assertThat(pc.stack("dns").path("cloud").has("apply")).isFalse();
+            Path roles = pc.folder.root().resolve("aws-roles/stack-web.tf");
+            assertThat(Files.readAllLines(roles).stream().map(line -> line.replaceFirst("#.*", "")))
+                    .noneMatch(line -> line.contains("apply"));
+
+            assertThat(AwsApplyRoles.enable(pc.folder, "web")).containsExactly(roles.getParent());
+            assertThat(Files.readString(roles)).contains("toset([\"plan\", \"apply\"])", "\n    apply = ");
+            assertThat(AwsApplyRoles.enable(pc.folder, "web")).isEmpty();
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param engine as {@code terraform@1.9.8}; empty to take it from the repository
  * @param baseline the commit of the checkout
  * @param modules empty to fetch nothing
+ * @param observe whether the stacks only plan, against the state in their present backend
  */
 public record AdoptOptions(
         String repository,
@@ -21,7 +22,20 @@ public record AdoptOptions(
         Optional<String> engine,
         Optional<String> baseline,
         Optional<OutsideModules> modules,
-        LocalValues localValues) {
+        LocalValues localValues,
+        boolean observe) {
+    /** For stacks that apply. */
+    public AdoptOptions(
+            String repository,
+            List<String> policies,
+            List<String> requesters,
+            boolean pullRequests,
+            Optional<String> engine,
+            Optional<String> baseline,
+            Optional<OutsideModules> modules,
+            LocalValues localValues) {
+        this(repository, policies, requesters, pullRequests, engine, baseline, modules, localValues, false);
+    }
     /** Downloads modules. */
     public interface OutsideModules {
         /** The tree with the modules that it calls from outside the repository. Throws {@code Stalled} or {@code Unavailable} if a download fails. */

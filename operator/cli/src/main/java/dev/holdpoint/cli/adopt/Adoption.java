@@ -120,6 +120,9 @@ public final class Adoption {
         named.forEach((name, one) -> drafts.add(drafter.draft(name, one)));
         StackLinks.connect(drafts);
         for (StackDraft draft : drafts) {
+            if (options.observe()) {
+                ObservedBackend.applyTo(draft);
+            }
             adjust.accept(draft.spec, draft.ownState);
             if (draft.reasons.isEmpty()) {
                 draft.spec.cloud =

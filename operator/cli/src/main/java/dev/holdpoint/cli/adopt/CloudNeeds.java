@@ -169,7 +169,8 @@ final class CloudNeeds {
                                 NeedKind.CREDENTIAL,
                                 cloud.name().toLowerCase(Locale.ROOT),
                                 given.tokenAudience == null
-                                        ? "Set cloud: a read-only role for plans and a role for applies."
+                                        ? "Set cloud: a read-only role for plans"
+                                                + (draft.spec.observes() ? "." : " and a role for applies.")
                                         : "A run's token is for one cloud. Add this one's credentials to secrets.planEnv (read-only) and secrets.applyEnv."));
         use.awsProfiles().stream()
                 .filter(name ->

@@ -9,8 +9,10 @@ import dev.holdpoint.cli.adopt.AdoptReport.Readiness;
 import dev.holdpoint.cli.adopt.AdoptReport.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +28,12 @@ final class StackDraft {
     final Set<String> notes = new LinkedHashSet<>();
     /** The address of its state in the old backend; empty if it is unknown. */
     Optional<String> stateAddress = Optional.empty();
+    /** The type of its backend, with {@code cloud} for a {@code cloud} block. */
+    String backendType = "local";
+
+    /** The backend's arguments. A nested one has a dot in its name, and a computed one has {@code $} in its value. */
+    final Map<String, String> backendSettings = new HashMap<>();
+
     /** The addresses of the states that it reads, or the names of the data sources where those are computed. */
     final Set<String> remoteStates = new TreeSet<>();
 
@@ -62,6 +70,10 @@ final class StackDraft {
 
     void need(NeedKind kind, String what, String hint) {
         needs.add(new Need(kind, what, hint));
+    }
+
+    void drop(NeedKind kind, String what) {
+        needs.remove(new Need(kind, what, ""));
     }
 
     void refuse(String rule, String message) {

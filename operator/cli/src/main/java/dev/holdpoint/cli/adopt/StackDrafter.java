@@ -166,7 +166,9 @@ final class StackDrafter {
         StateNeeds.workspace(draft, modules);
         unit.flatMap(TerragruntUnit::backend)
                 .ifPresentOrElse(
-                        backend -> StateNeeds.ofUnit(draft, backend), () -> StateNeeds.backend(draft, modules, index));
+                        backend -> StateNeeds.ofUnit(
+                                draft, backend, unit.orElseThrow().backendConfig()),
+                        () -> StateNeeds.backend(draft, modules, index));
         StateNeeds.remoteStates(draft, modules);
         List<String> shared = SharedPaths.of(
                 spec.path,

@@ -7,6 +7,7 @@ import dev.holdpoint.core.scan.RemoteStateAddress;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
+import dev.holdpoint.core.scan.terragrunt.UnitValue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -68,6 +69,8 @@ final class StateNeeds {
                         .ifPresent(file -> read(file, "", values, settings));
             }
         }
+        draft.backendType = type;
+        draft.backendSettings.putAll(settings);
         // HCP Terraform has no default workspace.
         boolean unnamed = (type.equals("cloud") || type.equals("remote"))
                 && !settings.containsKey("workspaces.name")
@@ -86,7 +89,9 @@ final class StateNeeds {
     }
 
     /** @param backend of the unit's {@code remote_state}: an address, or only a type */
-    static void ofUnit(StackDraft draft, String backend) {
+    static void ofUnit(StackDraft draft, String backend, UnitValue config) {
+        draft.backendType = backend.split(" ", 2)[0];
+        read(config, "", draft.backendSettings);
         draft.stateAddress = Optional.of(backend).filter(address -> address.contains(" "));
         toImport(draft, backend);
     }
@@ -155,8 +160,33 @@ final class StateNeeds {
 
     private static void read(Body body, String prefix, StaticValues values, Map<String, String> into) {
         body.attributes()
-                .forEach(setting -> into.put(
-                        prefix + setting.name(), values.text(setting.value()).orElse(UNKNOWN)));
+                .forEach(setting -> values.members(setting.value())
+                        .ifPresentOrElse(
+                                members -> members.forEach((name, value) ->
+                                        read(value, prefix + setting.name() + "." + name, values, into)),
+                                () -> read(setting.value(), prefix + setting.name(), values, into)));
+    }
+
+    private static void read(Expr value, String name, StaticValues values, Map<String, String> into) {
+        if (!values.isNull(value)) {
+            into.put(
+                    name,
+                    value instanceof Expr.Scalar scalar
+                            ? scalar.text()
+                            : values.text(value).orElse(UNKNOWN));
+        }
+    }
+
+    private static void read(UnitValue config, String prefix, Map<String, String> into) {
+        if (config instanceof UnitValue.Obj object) {
+            object.members().forEach((name, value) -> {
+                if (value instanceof UnitValue.Obj) {
+                    read(value, prefix + name + ".", into);
+                } else if (!value.isAbsent()) {
+                    into.put(prefix + name, value.printed().orElse(UNKNOWN));
+                }
+            });
+        }
     }
 
     private static Optional<String> address(

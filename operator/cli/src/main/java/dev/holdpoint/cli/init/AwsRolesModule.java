@@ -28,6 +28,7 @@ final class AwsRolesModule {
 
     private final InitContext context;
     private final InstallFolder folder;
+    private final boolean observe;
     private final Map<String, Path> modules = new LinkedHashMap<>();
     private final Map<Path, String> files = new LinkedHashMap<>();
     private final Map<String, String> steps = new LinkedHashMap<>();
@@ -35,7 +36,9 @@ final class AwsRolesModule {
     private boolean issuerSought;
     private Optional<String> issuer = Optional.empty();
 
-    AwsRolesModule(InitContext context, InstallFolder folder) {
+    /** @param observe whether the module leaves out the apply roles */
+    AwsRolesModule(InitContext context, InstallFolder folder, boolean observe) {
+        this.observe = observe;
         this.context = context;
         this.folder = folder;
     }
@@ -50,9 +53,8 @@ final class AwsRolesModule {
                                 + Sha256.of(stack.getBytes(StandardCharsets.UTF_8))
                                         .hex()
                                         .substring(0, 8));
-        addIfAbsent(
-                module.resolve("stack-" + stack + ".tf"),
-                template("stack.tf").replace("@STACK@", stack).replace("@ROLE@", name));
+        String text = template("stack.tf").replace("@STACK@", stack).replace("@ROLE@", name);
+        addIfAbsent(module.resolve("stack-" + stack + ".tf"), observe ? AwsApplyRoles.without(text) : text);
         String program = program(engine) + " -chdir=" + ShellWord.of(module.normalize());
         steps.putIfAbsent(
                 account,
@@ -137,9 +139,10 @@ final class AwsRolesModule {
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (!modules.isEmpty()) {
-            warnings.add(
-                    "A new apply role is an administrator, and a new plan role can read the whole account, including its secrets. You can narrow both in "
-                            + modules.values().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
+            warnings.add((observe
+                            ? "A new plan role can read the whole account, including its secrets. You can narrow it in "
+                            : "A new apply role is an administrator, and a new plan role can read the whole account, including its secrets. You can narrow both in ")
+                    + modules.values().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
         }
         issuer.filter(ClusterIssuer::isPrivate)
                 .ifPresent(

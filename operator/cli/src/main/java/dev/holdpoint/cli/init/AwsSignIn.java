@@ -14,6 +14,7 @@ import java.util.function.Function;
 
 /** Chooses the AWS account or the existing roles of one stack, and the account of each of its profiles. */
 final class AwsSignIn {
+    private final String stack;
     private final Optional<Pair> existing;
     private final Optional<String> account;
     private final Map<String, String> profiles = new TreeMap<>();
@@ -26,6 +27,7 @@ final class AwsSignIn {
             Stage stage,
             CloudUse use,
             EarlierClouds usual) {
+        this.stack = stack;
         List<Flag> roleFlags = List.of(Flag.AWS_PLAN_ROLE, Flag.AWS_APPLY_ROLE);
         boolean ownAccount = answers.names(Flag.AWS_ACCOUNT, stack);
         existing = roleFlags.stream()
@@ -34,8 +36,7 @@ final class AwsSignIn {
                                 : answers.given(flag, stack).isPresent())
                 ? answers.pair(Flag.AWS_PLAN_ROLE, Flag.AWS_APPLY_ROLE, stack, "AWS role")
                 : Optional.empty();
-        Optional<String> flagged = existing.map(pair -> EarlierClouds.account(pair.apply()))
-                .or(() -> answers.given(Flag.AWS_ACCOUNT, stack));
+        Optional<String> flagged = existing.map(Pair::awsAccount).or(() -> answers.given(Flag.AWS_ACCOUNT, stack));
 
         // Several logins usually mean several accounts, and a wrong guess would create resources in the wrong one.
         boolean oneLogin = use.awsProfiles().size() == 1 && !use.awsWithoutProfile();
@@ -71,14 +72,16 @@ final class AwsSignIn {
                     AwsProfile profile = new AwsProfile();
                     profile.name = entry.getKey();
                     profile.planRole = roles.plan();
-                    profile.applyRole = roles.apply();
+                    // A profile must name an apply role, which need not exist while the stack observes.
+                    profile.applyRole = roles.apply().isEmpty()
+                            ? roles.plan().replaceFirst(":role/.*", ":role/holdpoint-" + stack + "-apply")
+                            : roles.apply();
                     return profile;
                 })
                 .toList();
     }
 
     private Pair rolesIn(String id, Function<String, Pair> create) {
-        return existing.filter(pair -> EarlierClouds.account(pair.apply()).equals(id))
-                .orElseGet(() -> create.apply(id));
+        return existing.filter(pair -> pair.awsAccount().equals(id)).orElseGet(() -> create.apply(id));
     }
 }

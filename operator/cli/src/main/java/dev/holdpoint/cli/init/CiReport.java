@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Prints the CI files that need an edit. Those with the same remedy are listed together. */
-record CiReport(List<CiFinding> findings) {
+record CiReport(List<CiFinding> findings, boolean observe) {
     private static final int WIDTH = 110;
 
     void print(InitContext context) {
@@ -20,6 +20,10 @@ record CiReport(List<CiFinding> findings) {
         context.say("");
         context.say(
                 "CI files that run Terraform or react to Holdpoint's pushes. They can run unreviewed code with their credentials:");
+        if (observe) {
+            context.say(
+                    "Your pipeline goes on while stacks observe, so remove nothing now. Keep its jobs from running for Holdpoint's own branches and tags.");
+        }
         Map<CiRemedy, List<CiFinding>> byRemedy = findings.stream()
                 .collect(Collectors.groupingBy(CiFinding::remedy, LinkedHashMap::new, Collectors.toList()));
         byRemedy.forEach((remedy, places) -> {
@@ -34,6 +38,8 @@ record CiReport(List<CiFinding> findings) {
         return findings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "Edit the CI files that are listed above (\"Cutover\" in docs/install/adopt-a-repository.md).");
+                        observe
+                                ? "Keep the CI files that are listed above from running for Holdpoint's own branches and tags (docs/start/observe.md#your-pipeline)."
+                                : "Edit the CI files that are listed above (\"Cutover\" in docs/install/adopt-a-repository.md).");
     }
 }

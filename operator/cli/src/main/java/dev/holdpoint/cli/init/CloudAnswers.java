@@ -14,10 +14,13 @@ final class CloudAnswers {
     private static final String LATER = "later";
 
     private final InitContext context;
+    private final boolean observe;
     private final Map<String, Optional<String>> answers = new HashMap<>();
     private final Set<Map.Entry<Flag, String>> used = new HashSet<>();
 
-    CloudAnswers(InitContext context) {
+    /** @param observe whether the stacks need no identity for applies */
+    CloudAnswers(InitContext context, boolean observe) {
+        this.observe = observe;
         this.context = context;
     }
 
@@ -59,17 +62,24 @@ final class CloudAnswers {
         Optional<String> forPlans = forApplies.isPresent()
                 ? Optional.of(required(plan, stack, question, Optional.empty()))
                 : given(plan, stack).or(() -> ask(plan, question, Optional.empty()));
-        return forPlans.map(
-                it -> new Pair(it, required(apply, stack, noun + " for applies of " + stack, Optional.empty())));
+        return forPlans.map(it -> new Pair(
+                it,
+                observe
+                        ? forApplies.orElse("")
+                        : required(apply, stack, noun + " for applies of " + stack, Optional.empty())));
     }
 
-    /** The identities of a stack's two phases. */
+    /** The identities of a stack's two phases. That of applies may be empty if the stack observes. */
     record Pair(String plan, String apply) {
         Pair {
             if (plan.equalsIgnoreCase(apply)) {
                 throw InitContext.wrong("plans and applies cannot both use " + plan
                         + "; plans run before anyone approves, so give them a read-only identity");
             }
+        }
+
+        String awsAccount() {
+            return EarlierClouds.account(apply.isEmpty() ? plan : apply);
         }
     }
 

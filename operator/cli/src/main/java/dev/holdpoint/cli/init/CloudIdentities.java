@@ -39,16 +39,23 @@ final class CloudIdentities {
     private final CloudAnswers answers;
     private final List<StackSpec> earlier;
     private final AwsRolesModule roles;
+    private final boolean observe;
     private final Map<String, CloudSpec> chosen = new TreeMap<>();
     private final Set<String> profiles = new HashSet<>();
     private final Set<String> warnings = new LinkedHashSet<>();
 
     /** @param earlier the folder's stacks that have a trusted signature */
-    CloudIdentities(InitContext context, InstallFolder folder, List<StackSpec> earlier) {
+    CloudIdentities(InitContext context, InstallFolder folder, List<StackSpec> earlier, boolean observe) {
+        this.observe = observe;
         this.context = context;
         this.earlier = earlier;
-        this.answers = new CloudAnswers(context);
-        this.roles = new AwsRolesModule(context, folder);
+        this.answers = new CloudAnswers(context, observe);
+        this.roles = new AwsRolesModule(context, folder, observe);
+    }
+
+    /** Whether the new stacks only plan, and so need no identity for applies. */
+    boolean observe() {
+        return observe;
     }
 
     AwsRolesModule roles() {
@@ -68,15 +75,26 @@ final class CloudIdentities {
                 chosen.put(stack, found.get());
                 return found;
             }
-            warnings.add("A stack cannot plan without its cloud identities. To have init write them, pass "
-                    + switch (cloud) {
-                        case AWS -> "--aws-account, or --aws-plan-role and --aws-apply-role.";
-                        case GOOGLE -> "--google-provider, --google-plan-account and --google-apply-account.";
-                        case AZURE ->
-                            "--azure-tenant, --azure-subscription, --azure-plan-client and --azure-apply-client.";
-                    });
+            warnings.add(
+                    "A stack cannot plan without its cloud identities. To have init write them, pass " + flags(cloud));
         }
         return Optional.empty();
+    }
+
+    private String flags(Cloud cloud) {
+        return switch (cloud) {
+            case AWS ->
+                observe
+                        ? "--aws-account or --aws-plan-role."
+                        : "--aws-account, or --aws-plan-role and --aws-apply-role.";
+            case GOOGLE ->
+                observe
+                        ? "--google-provider and --google-plan-account."
+                        : "--google-provider, --google-plan-account and --google-apply-account.";
+            case AZURE ->
+                "--azure-tenant, --azure-subscription"
+                        + (observe ? " and --azure-plan-client." : ", --azure-plan-client and --azure-apply-client.");
+        };
     }
 
     private Optional<CloudSpec> aws(String stack, StackSpec spec, CloudUse use, EarlierClouds usual) {
@@ -163,7 +181,7 @@ final class CloudIdentities {
         CloudSpec cloud = new CloudSpec();
         cloud.tokenAudience = audience;
         values.put(identity, pair.apply());
-        cloud.apply = variables(values);
+        cloud.apply = pair.apply().isEmpty() ? null : variables(values);
         values.put(identity, pair.plan());
         values.putAll(planOnly);
         cloud.plan = variables(values);
@@ -205,11 +223,15 @@ final class CloudIdentities {
             context.say("");
             context.say("Cloud sign-in of " + stack + ":");
             printIdentity("plan", cloud.plan, Namespaces.RUNS_PLAN + ":" + stack);
-            printIdentity("apply", cloud.apply, Namespaces.RUNS_APPLY + ":" + stack);
+            if (observe) {
+                context.row("  apply", "none is needed until a cutover");
+            } else {
+                printIdentity("apply", cloud.apply, Namespaces.RUNS_APPLY + ":" + stack);
+            }
             Objects.requireNonNullElse(cloud.awsProfiles, List.<AwsProfile>of())
                     .forEach(it ->
                             context.row("  profile", it.name + " is account " + EarlierClouds.account(it.applyRole)));
-            cloud.apply.stream()
+            Objects.requireNonNullElse(cloud.apply, cloud.plan).stream()
                     .filter(it -> !IDENTITY.contains(it.name) && !it.value.startsWith(RunPaths.CLOUD_FOLDER))
                     .forEach(it -> context.row("  variable", it.name + "=" + it.value));
         });

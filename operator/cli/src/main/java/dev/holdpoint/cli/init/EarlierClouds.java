@@ -33,7 +33,8 @@ final class EarlierClouds {
     }
 
     Optional<String> awsAccount() {
-        return only(clouds.stream().map(it -> account(values(it.apply).getOrDefault("AWS_ROLE_ARN", ""))));
+        return only(clouds.stream()
+                .map(it -> account(values(it.apply == null ? it.plan : it.apply).getOrDefault("AWS_ROLE_ARN", ""))));
     }
 
     Optional<String> profileAccount(String name) {
@@ -47,7 +48,7 @@ final class EarlierClouds {
     /** The variables that have one value in both phases of all stacks. */
     Map<String, String> variables() {
         return clouds.stream()
-                .flatMap(it -> Stream.of(values(it.plan), values(it.apply)))
+                .flatMap(it -> Stream.of(values(it.plan), values(it.apply == null ? it.plan : it.apply)))
                 .reduce((common, next) -> {
                     common.entrySet().retainAll(next.entrySet());
                     return common;

@@ -108,8 +108,9 @@ final class FirstRun {
                         ForgeSite.REPOSITORY,
                         requesters,
                         reviewsUnsafe.isEmpty(),
+                        options.observe,
                         downloads,
-                        new CloudIdentities(context, folder, List.of())),
+                        new CloudIdentities(context, folder, List.of(), options.observe)),
                 List.of());
     }
 
@@ -130,7 +131,9 @@ final class FirstRun {
         context.row(
                 "Copies",
                 repository.stateCopies == null
-                        ? "none, so the states are lost with the cluster; --copies names a bucket"
+                        ? observes()
+                                ? "none; stacks that observe store no state"
+                                : "none, so the states are lost with the cluster; --copies names a bucket"
                         : "states go to the bucket " + repository.stateCopies.bucket);
         context.row("Cluster", cluster.server().orElse("not asked"));
         context.row("Installer", String.join(", ", StarterValues.installers(values)));
@@ -143,9 +146,13 @@ final class FirstRun {
         team.agents().forEach((name, owner) -> context.row("Agent", name + ", run by " + owner.name()));
         team.approvers().forEach(this::summarize);
         contributors.print(context);
-        if (contributors.isEmpty() && reviewsUnsafe.isEmpty()) {
+        if (contributors.isEmpty() && (reviewsUnsafe.isEmpty() || observes())) {
             context.row(
                     "Author", "none; other people's and bots' pushes need an approver's permission (--author, --bot)");
+        }
+        if (observes()) {
+            context.row(
+                    "Mode", "observe: reviews are advice, and you merge and apply. The next rows hold after a cutover");
         }
         context.row(
                 "Approvals",
@@ -164,6 +171,10 @@ final class FirstRun {
         context.say("");
         warnings().forEach(context::warn);
         installers.print(context);
+    }
+
+    private boolean observes() {
+        return context.options().observe;
     }
 
     private void summarize(Approver approver) {
@@ -214,11 +225,14 @@ final class FirstRun {
         warnings.addAll(users.warnings());
         warnings.addAll(cluster.warnings());
         StarterValues.mixedNodes(values, cluster).ifPresent(warnings::add);
-        reviewsUnsafe.ifPresent(
-                why -> warnings.add("Pull request reviews will not count, and ordinary pull requests are not planned: "
-                        + why
-                        + ". Holdpoint's status stays pending on a pull request that edits a stack, so use `holdpoint propose`."
-                        + " A bot account's token enables both."));
+        reviewsUnsafe.ifPresent(why -> warnings.add(
+                observes()
+                        ? "Pull request reviews will not count after a cutover: " + why
+                                + ". A bot account's token enables them."
+                        : "Pull request reviews will not count, and ordinary pull requests are not planned: "
+                                + why
+                                + ". Holdpoint's status stays pending on a pull request that edits a stack, so use `holdpoint propose`."
+                                + " A bot account's token enables both."));
         if (values.path("hardening").asText().equals("Audit")) {
             warnings.add(
                     "Cluster hardening starts in Audit, so it cannot break other workloads. `holdpoint doctor` says when to enforce it.");
@@ -232,6 +246,10 @@ final class FirstRun {
 
     /** The step that follows the installation, because a forge may offer a status only after it was first set. */
     String protectionStep() {
+        if (observes()) {
+            return "Open a pull request that edits a stack, and read Holdpoint's comment. Change no rule of "
+                    + repository.baseBranch + " (docs/start/observe.md).";
+        }
         return "Keep the rules of " + repository.baseBranch
                 + ", and require the status 'holdpoint' there. The operator must be allowed to merge pull"
                 + " requests, and needs no bypass. Protect Holdpoint's own branches too (docs/install/forges.md).";

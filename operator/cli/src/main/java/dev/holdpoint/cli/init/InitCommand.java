@@ -209,7 +209,8 @@ public final class InitCommand implements Callable<Integer> {
         stacks.stacks().stream()
                 .map(Adoption.DraftedStack::stack)
                 .filter(stack -> stack.needs().stream()
-                        .anyMatch(need -> need.kind() != AdoptReport.NeedKind.STATE
+                        .anyMatch(need -> (need.kind() != AdoptReport.NeedKind.STATE
+                                        || stacks.cloud().observe())
                                 && need.kind() != AdoptReport.NeedKind.NETWORK))
                 .forEach(stack -> steps.add(
                         "Give " + stack.name() + " what the comments in its file ask for: holdpoint settings edit -f "

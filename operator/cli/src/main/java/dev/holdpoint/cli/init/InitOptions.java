@@ -17,6 +17,12 @@ final class InitOptions {
     String repo;
 
     @Option(
+            names = "--observe",
+            description =
+                    "write stacks that only plan, against the state in your backend, while your pipeline goes on applying (default on a later run: if all stacks observe)")
+    boolean observe;
+
+    @Option(
             names = "--branch",
             paramLabel = "NAME",
             description = "the base branch (default: the repository's default branch)")

@@ -126,12 +126,15 @@ final class LaterRun {
                                 && spec.triggers != null
                                 && spec.triggers.contains(StackTrigger.PullRequest));
 
+        boolean observe = context.options().observe
+                || (!earlier.isEmpty() && earlier.stream().allMatch(StackSpec::observes));
         return new NewStacks.Template(
                 repository,
                 requesters,
                 pullRequests,
+                observe,
                 DownloadSources.of(context, earlier),
-                new CloudIdentities(context, folder, earlier));
+                new CloudIdentities(context, folder, earlier, observe));
     }
 
     private static List<String> requesters(StackSpec spec) {
@@ -179,9 +182,11 @@ final class LaterRun {
         context.row("Requesters", String.join(", ", template.requesters()));
         context.row(
                 "Approvals",
-                template.pullRequests()
-                        ? "pull request reviews count, and ordinary pull requests are planned"
-                        : "by signed tag; set forgeReviews and triggers on a stack to use pull request reviews");
+                template.observe()
+                        ? "none while these stacks observe"
+                        : template.pullRequests()
+                                ? "pull request reviews count, and ordinary pull requests are planned"
+                                : "by signed tag; set forgeReviews and triggers on a stack to use pull request reviews");
         template.downloads().print(context);
         Set<String> policies = all(ChangePolicy.class)
                 .map(policy -> policy.getMetadata().getName())

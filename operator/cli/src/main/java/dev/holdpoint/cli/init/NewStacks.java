@@ -20,7 +20,9 @@ import dev.holdpoint.cli.ci.CiFiles;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Holds;
+import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.review.catalog.CatalogFiles;
+import dev.holdpoint.review.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,11 +60,13 @@ record NewStacks(
      * The settings that all new stacks share.
      *
      * @param pullRequests whether ordinary pull requests are planned, and reviews count
+     * @param observe whether the stacks only plan
      */
     record Template(
             String repository,
             List<String> requesters,
             boolean pullRequests,
+            boolean observe,
             DownloadSources downloads,
             CloudIdentities cloud) {}
 
@@ -98,7 +102,7 @@ record NewStacks(
                     isNew,
                     template.cloud(),
                     local,
-                    new CiReport(proposed.isPresent() ? List.of() : CiFiles.check(index)));
+                    new CiReport(proposed.isPresent() ? List.of() : CiFiles.check(index), template.observe()));
             local.checkFlags(found.stacks);
             return found;
         } catch (AdoptionException e) {
@@ -127,7 +131,8 @@ record NewStacks(
                 options.offline
                         ? Optional.empty()
                         : Optional.of(template.downloads().modules()),
-                local.values(taken::contains));
+                local.values(taken::contains),
+                template.observe());
         return Adoption.preview(
                 index,
                 adopt,
@@ -231,6 +236,13 @@ record NewStacks(
                 .toList();
         if (!others.isEmpty()) {
             context.say("  Not production, judging by their names: " + String.join(", ", others) + ".");
+        }
+        if (stacks.stream().anyMatch(draft -> draft.spec().observes())) {
+            context.say("");
+            context.say("These stacks only observe. Plans read their state, without its lock, from:");
+            stacks.forEach(draft -> StateBackend.of(draft.spec())
+                    .ifPresent(backend ->
+                            context.say("  " + draft.stack().name() + ": " + Sentences.visible(backend.address()))));
         }
         if (!guards.isEmpty()) {
             context.say("");

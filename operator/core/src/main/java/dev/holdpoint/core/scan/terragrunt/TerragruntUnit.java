@@ -63,6 +63,7 @@ public final class TerragruntUnit {
     private Optional<String> otherInputs = Optional.empty();
     private Optional<String> source = Optional.empty();
     private Optional<String> backend = Optional.empty();
+    private UnitValue backendConfig = UnitValue.Special.MISSING;
     private List<UnitManifest.Hook> hooks = List.of();
     private List<String> varFiles = List.of();
     private List<Generated> generated = List.of();
@@ -130,6 +131,7 @@ public final class TerragruntUnit {
         reader.parsed.forEach(blocks::check);
         source = blocks.source();
         backend = blocks.backend();
+        backendConfig = blocks.remoteState().map(state -> state.get("config")).orElse(backendConfig);
         hooks = blocks.hooks();
         varFiles = blocks.varFiles();
         generated = blocks.generated();
@@ -266,6 +268,11 @@ public final class TerragruntUnit {
     /** The backend of {@code remote_state}, such as {@code s3 BUCKET/KEY}; only its type if the rest is computed. */
     public Optional<String> backend() {
         return backend;
+    }
+
+    /** The {@code config} of {@code remote_state}. */
+    public UnitValue backendConfig() {
+        return backendConfig;
     }
 
     /** Whether {@code prevent_destroy} is true, or is computed and may be. */

@@ -143,21 +143,24 @@ final class UnitBlocks {
     }
 
     Optional<String> backend() {
+        return remoteState().map(state -> {
+            UnitValue config = state.get("config");
+            Optional<String> key = config.get("key").string().or(config.get("prefix")::string);
+            return state.get("backend").string().orElseThrow()
+                    + config.get("bucket")
+                            .string()
+                            .flatMap(bucket -> key.map(it -> " " + bucket + "/" + it))
+                            .orElse("");
+        });
+    }
+
+    Optional<UnitValue> remoteState() {
         return merged.stream()
                 .flatMap(file -> Stream.concat(
                         Stream.of(file.argument("remote_state")),
                         file.blocks("remote_state").stream().map(UnitFile.Evaluated::arguments)))
                 .filter(it -> it.get("backend").string().isPresent())
-                .reduce((a, b) -> b)
-                .map(state -> {
-                    UnitValue config = state.get("config");
-                    Optional<String> key = config.get("key").string().or(config.get("prefix")::string);
-                    return state.get("backend").string().orElseThrow()
-                            + config.get("bucket")
-                                    .string()
-                                    .flatMap(bucket -> key.map(it -> " " + bucket + "/" + it))
-                                    .orElse("");
-                });
+                .reduce((a, b) -> b);
     }
 
     List<UnitManifest.Hook> hooks() {
