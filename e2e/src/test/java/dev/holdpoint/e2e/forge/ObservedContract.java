@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.CapabilitiesSpec;
+import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.Phase;
@@ -109,7 +110,9 @@ abstract class ObservedContract extends OnTriggeredStack {
         cloneAs("mallory").commit(FILE, "locals { more = 1 }\n").pushToFork(hosted.fork("mallory"), BRANCH);
         long number = hosted.openFromFork("mallory", BRANCH, "More");
         takeInUntil("the notice", () -> !hosted.comments(number).isEmpty());
-        assertGreen(number);
+        // On GitLab, no job can be added to a fork's pipeline.
+        assertThat(hosted.status(hosted.page(number).headCommit()).orElse(null))
+                .isEqualTo(hosted.type() == ForgeType.GitLab ? null : State.SUCCESS);
 
         hosted.comment("ada", number, "/holdpoint plan " + hosted.page(number).headCommit());
         nextChange();

@@ -185,6 +185,19 @@ class ConsolePagesTest {
     }
 
     @Test
+    void a_stack_that_observes_says_so() throws IOException {
+        shop.add("""
+        kind: InfrastructureStack
+        metadata: {name: web}
+        spec: {version: 1, repository: REPOSITORY, observe: {backend: s3}}
+        """);
+
+        assertThat(get("/stacks/web"))
+                .contains("Only observes", "from your s3 backend")
+                .doesNotContain("no state yet");
+    }
+
+    @Test
     void it_only_reads_and_only_answers_as_localhost() throws IOException {
         assertThat(send("POST", change, "localhost")).startsWith("HTTP/1.1 405");
         assertThat(send("GET", "/", "console.example:8090"))
