@@ -11,6 +11,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import java.io.IOException;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -136,6 +137,24 @@ abstract class ObservedContract extends OnTriggeredStack {
         assertThat(filesOf("main")).contains(FILE).noneMatch(path -> path.startsWith(".holdpoint"));
         assertThat(shop.world.git.atServer("for-each-ref", "refs/heads/holdpoint/"))
                 .isEmpty();
+    }
+
+    @Test
+    void a_pull_request_that_is_not_planned_is_green_only_until_the_cutover() throws IOException {
+        BaseBranchShop signers = new BaseBranchShop(shop.world, shop.roles);
+        signers.signStack(stack -> stack.triggers = null);
+        long number = open("dora");
+        String head = hosted.page(number).headCommit();
+        takeInUntil("the status", () -> hosted.status(head).isPresent());
+        assertGreen(number);
+
+        signers.signStack(stack -> {
+            stack.triggers = null;
+            stack.observe = null;
+        });
+
+        takeInUntil("the pending status", () -> hosted.status(head).equals(Optional.of(State.PENDING)));
+        assertThat(changes()).isEmpty();
     }
 
     @Test

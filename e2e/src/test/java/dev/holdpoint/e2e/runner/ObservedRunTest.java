@@ -6,6 +6,7 @@ import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.SecretValue;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.UpstreamSpec;
@@ -163,21 +164,10 @@ final class ObservedRunTest {
                 {"version": 4, "terraform_version": "1.5.7", "serial": 3, "lineage": "n", "outputs": {"subnet": {"value": "subnet-7", "type": "string"}, "key": {"value": "%s", "type": "string", "sensitive": true}},
                  "resources": [{"mode": "managed", "type": "aws_vpc", "name": "main", "provider": "provider[\\"registry.terraform.io/hashicorp/aws\\"]", "instances": [{"schema_version": 1, "attributes": {"id": "vpc-1"}}]}]}
                 """.formatted(IN_STATE));
-        addNetwork();
-        shop.ask(RealEngineShop.newFile("""
-                data "terraform_remote_state" "network" {
-                  backend = "http"
-                  config  = { address = "%s/network" }
-                }
-                resource "terraform_data" "web" { input = [data.terraform_remote_state.network.outputs.subnet, nonsensitive(sensitive(data.terraform_remote_state.network.outputs.key))] }
-                """.formatted(backend.url())));
-        shop.roles.control();
-        BaseBranchShop people = new BaseBranchShop(shop.world, shop.roles);
-        people.git("ada", "fetch", "-q", "origin", "+refs/holdpoint/*:refs/holdpoint/*");
-        shop.allow(people);
-        shop.world.ports().repositories().apply(shop.world.repository()).fetch();
+        addNetwork(List.of());
 
-        shop.plan();
+        planReading(
+                "[data.terraform_remote_state.network.outputs.subnet, nonsensitive(sensitive(data.terraform_remote_state.network.outputs.key))]");
 
         assertThat(shop.status().phase).isEqualTo(Phase.Refused);
         assertThat(shop.status().findings)
@@ -192,6 +182,33 @@ final class ObservedRunTest {
         assertThat(backend.requests).allMatch(request -> request.matches("(GET|HEAD) .*"));
     }
 
+    @Test
+    void all_outputs_of_an_upstream_with_secret_variables_are_masked() throws Exception {
+        observe(backend.http("/shop"), Map.of(), spec -> spec.upstreams = List.of(upstream()));
+        backend.states.put("/network", applied("output \"url\" { value = \"" + IN_STATE + "\" }\n"));
+        addNetwork(List.of(shop.world.secrets.put("token", IN_STATE)));
+
+        planReading("data.terraform_remote_state.network.outputs.url");
+
+        assertThat(shop.review()).contains("1 to add").doesNotContain(IN_STATE);
+    }
+
+    private void planReading(String input) {
+        shop.ask(RealEngineShop.newFile("""
+        data "terraform_remote_state" "network" {
+          backend = "http"
+          config  = { address = "%s/network" }
+        }
+        resource "terraform_data" "web" { input = %s }
+        """.formatted(backend.url(), input)));
+        shop.roles.control();
+        BaseBranchShop people = new BaseBranchShop(shop.world, shop.roles);
+        people.git("ada", "fetch", "-q", "origin", "+refs/holdpoint/*:refs/holdpoint/*");
+        shop.allow(people);
+        shop.world.ports().repositories().apply(shop.world.repository()).fetch();
+        shop.plan();
+    }
+
     private UpstreamSpec upstream() {
         UpstreamSpec upstream = new UpstreamSpec();
         upstream.stack = "network";
@@ -199,13 +216,14 @@ final class ObservedRunTest {
         return upstream;
     }
 
-    private void addNetwork() {
+    private void addNetwork(List<SecretValue> secretVariables) {
         InfrastructureStack network = shop.world.shop.stack(1);
         network.getMetadata().setName("network");
         network.getSpec().accounts = null;
         network.getSpec().path = "other";
         network.getSpec().workspace = null;
         network.getSpec().upstreams = null;
+        network.getSpec().secrets.variables = secretVariables;
         network.getSpec().observe = backend.http("/network");
         network.getSpec().outputConsumers = List.of(Shop.STACK);
         shop.world.git.append(shop.world.shop.settings(network, "ada", "ben"));

@@ -28,6 +28,9 @@ public final class RunVariables {
     /** The same for those of its upstreams that observe too. */
     public static final String UPSTREAM_BACKENDS = "HOLDPOINT_UPSTREAM_BACKENDS";
 
+    /** The names of those upstreams that have secret variables, separated by spaces. All their outputs are masked. */
+    public static final String MASKED_UPSTREAMS = "HOLDPOINT_MASKED_UPSTREAMS";
+
     /** Set by the stack itself: the service account that the federated identity impersonates. */
     public static final String GOOGLE_SERVICE_ACCOUNT = "GOOGLE_SERVICE_ACCOUNT_EMAIL";
 

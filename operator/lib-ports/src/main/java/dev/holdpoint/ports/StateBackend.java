@@ -99,7 +99,8 @@ public record StateBackend(String type, Map<String, String> config, String works
         if (type.equals("s3") && named) {
             all.computeIfPresent(
                     "key",
-                    (name, key) -> config.getOrDefault("workspace_key_prefix", "env:") + "/" + workspace + "/" + key);
+                    (name, key) -> (config.getOrDefault("workspace_key_prefix", "env:") + "/" + workspace + "/" + key)
+                            .replaceFirst("^/", ""));
         } else if (type.equals("azurerm") && named) {
             all.computeIfPresent("key", (name, key) -> key + "env:" + workspace);
         } else if (type.equals("remote")) {

@@ -90,6 +90,11 @@ public final class StateOutputs {
         });
     }
 
+    /** Marks all outputs for masking, where the values of their stack's Secrets are not known. */
+    public static String allMasked(String outputs) {
+        return edited(outputs, output -> output.put(MASKED, true));
+    }
+
     /** Removes those marks, for a comparison in a role that cannot read Secrets. */
     public static String withoutSecretMarks(String outputs) {
         return edited(outputs, output -> output.remove(FROM_SECRET));

@@ -15,6 +15,8 @@ class StateBackendTest {
         assertThat(s3.configuration()).contains("\"key\":\"env:/prod/k\"");
         assertThat(s3.address()).isEqualTo("s3 b/env:/prod/k");
         assertThat(s3.selectedWorkspace()).isEmpty();
+        assertThat(new StateBackend("s3", Map.of("key", "k", "workspace_key_prefix", ""), "prod").configuration())
+                .contains("\"key\":\"prod/k\"");
         assertThat(remote.configuration()).contains("\"workspaces\":{\"name\":\"web-prod\"}");
         assertThat(new StateBackend("azurerm", Map.of("key", "k"), "prod").configuration())
                 .contains("kenv:prod");

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +89,11 @@ final class BackendReader {
                     name, upstream.getValue(), upstream.getValue().sharesLogin(own) ? secretArguments() : Map.of());
             if (state.isPresent()) {
                 String outputs = StateOutputs.of(state.get(), engine.secrets(state.get()));
-                Files.writeString(ObservedStates.outputs(paths, name), outputs);
+                boolean masked = List.of(
+                                environment.get(RunVariables.MASKED_UPSTREAMS).split(" ", -1))
+                        .contains(name);
+                Files.writeString(
+                        ObservedStates.outputs(paths, name), masked ? StateOutputs.allMasked(outputs) : outputs);
                 Files.createDirectories(WorkDir.upstreamState(paths, name).getParent());
                 Files.writeString(
                         WorkDir.upstreamState(paths, name),

@@ -227,8 +227,8 @@ final class FirstRun {
         StarterValues.mixedNodes(values, cluster).ifPresent(warnings::add);
         reviewsUnsafe.ifPresent(why -> warnings.add(
                 observes()
-                        ? "Pull request reviews will not count after a cutover: " + why
-                                + ". A bot account's token enables them."
+                        ? "Pull requests that Holdpoint's own account opens get no review, and reviews will not count after a cutover: "
+                                + why + ". A bot account's token enables both."
                         : "Pull request reviews will not count, and ordinary pull requests are not planned: "
                                 + why
                                 + ". Holdpoint's status stays pending on a pull request that edits a stack, so use `holdpoint propose`."

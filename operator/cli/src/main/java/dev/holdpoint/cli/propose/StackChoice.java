@@ -77,7 +77,7 @@ final class StackChoice {
                         "this repository has no stack " + Sentences.visible(name) + "; it has " + names(stacks)));
     }
 
-    /** The operator plans the other stacks that use a shared file along with the one that the change names. */
+    /** The operator plans the other stacks that use a shared file along with the one that the change names. An observing one would leave those out that Holdpoint applies. */
     static InfrastructureStack of(List<InfrastructureStack> stacks, Path root, Set<String> edited) {
         Map<InfrastructureStack, List<String>> affected = new LinkedHashMap<>();
         for (InfrastructureStack stack : stacks) {
@@ -97,7 +97,7 @@ final class StackChoice {
         Set<String> all = affected.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         return affected.keySet().stream()
                 .filter(stack -> affected.get(stack).size() == all.size())
-                .findFirst()
+                .min(Comparator.comparing(stack -> stack.getSpec().observes()))
                 .orElseThrow(() -> new UserError(
                         Exit.BAD_INPUT,
                         "the edits belong to several stacks: " + names(affected.keySet())

@@ -96,6 +96,7 @@ class VoteCommandTest {
 
     @Test
     void the_review_of_a_stack_that_observes_cannot_be_approved() throws IOException {
+        git("config", "user.signingkey", git.shop.keyFile("ada") + ".pub");
         Files.delete(clone.resolve(".holdpoint/changes/agents/more-memory/APPROVE.txt"));
         push();
 

@@ -54,7 +54,7 @@ final class AdviceStatus {
             return ofObserved
                     ? new CommitStatus(
                             CommitStatus.State.PENDING,
-                            "Also edits the stack " + applied.get() + ", which Holdpoint applies",
+                            "Also edits a stack that Holdpoint applies; propose it with --stack " + applied.get(),
                             enforced.link())
                     : enforced;
         }

@@ -5,6 +5,7 @@ import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.StateStore;
@@ -132,6 +133,23 @@ final class AffectedStacks {
                                 && applied.agreesWith(other, applied.edits().keySet()))
                         .isPresent())
                 .isPresent();
+    }
+
+    /** Whether Holdpoint applies none of these stacks. */
+    boolean onlyObserve(ChangeContext context, List<String> names) {
+        return names.stream()
+                .allMatch(name -> installed(context, name)
+                        .filter(it -> it.spec().observes())
+                        .isPresent());
+    }
+
+    /** Whether any signed version of one of these stacks observed. */
+    static boolean everObserved(ChangeContext context, List<String> names) {
+        return context.history().proven().stream()
+                .anyMatch(entry -> entry.fact() instanceof SettingsRecorded(var document)
+                        && document.id().kind().equals("InfrastructureStack")
+                        && names.contains(document.id().name())
+                        && RecordedStack.read(document).spec().observes());
     }
 
     /** The signed stack of this name, unless it was deleted. */

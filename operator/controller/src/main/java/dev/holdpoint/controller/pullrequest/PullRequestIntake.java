@@ -62,14 +62,9 @@ final class PullRequestIntake {
                 throw new Unavailable(why);
             }
             if (context.repository().contains(pull.headCommit(), pull.headCommit())) {
-                unplanned(context, pull.headCommit())
-                        .ifPresent(why -> parts.display()
-                                .status(
-                                        context,
-                                        forge,
-                                        pull,
-                                        pull.headCommit(),
-                                        new Forge.CommitStatus(State.SUCCESS, why, pull.url())));
+                stacks.unapplied(context, parts.ports().stateStore(), parts.changes(), pull.headCommit())
+                        .flatMap(names -> unplanned(context, pull, names))
+                        .ifPresent(status -> parts.display().status(context, forge, pull, pull.headCommit(), status));
             }
             return;
         }
@@ -105,14 +100,18 @@ final class PullRequestIntake {
         }
     }
 
-    /** Why a commit that is not planned may be merged all the same; empty if it may not. */
-    private Optional<String> unplanned(ChangeContext context, String commit) {
-        return stacks.unapplied(context, parts.ports().stateStore(), parts.changes(), commit)
-                .filter(names -> names.stream()
-                        .allMatch(name -> stacks.installed(context, name)
-                                .filter(it -> it.spec().observes())
-                                .isPresent()))
-                .map(names -> names.isEmpty() ? NO_STACK : "Not planned, and its stacks only observe");
+    /** The status of a pull request that edits these stacks and is not planned. It needs none, unless an earlier one may be green. */
+    private Optional<Forge.CommitStatus> unplanned(ChangeContext context, Forge.PullRequest pull, List<String> names) {
+        if (names.isEmpty()) {
+            return Optional.of(new Forge.CommitStatus(State.SUCCESS, NO_STACK, pull.url()));
+        }
+        String why = "Not planned: "
+                + (pull.own()
+                        ? "Holdpoint's own account opened this pull request"
+                        : "no stack has the trigger PullRequest");
+        // The display turns it green while these stacks only observe.
+        return Optional.of(new Forge.CommitStatus(State.PENDING, why, pull.url()))
+                .filter(any -> AffectedStacks.everObserved(context, names));
     }
 
     private boolean affectsNoStack(ChangeContext context, String commit) {

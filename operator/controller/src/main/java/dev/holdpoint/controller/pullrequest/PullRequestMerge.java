@@ -265,10 +265,11 @@ public final class PullRequestMerge {
         };
     }
 
-    /** Turns the status green if the pull request has the applied edits, and its other edits affect no stack. */
+    /** Turns the status green if the pull request has the applied edits, and its other edits affect no stack that Holdpoint applies. */
     private Optional<Outcome> byHand(ChangeContext context, String head) {
-        if (!stacks.unapplied(context, parts.ports().stateStore(), parts.changes(), head)
-                        .equals(Optional.of(List.of()))
+        if (stacks.unapplied(context, parts.ports().stateStore(), parts.changes(), head)
+                        .filter(names -> stacks.onlyObserve(context, names))
+                        .isEmpty()
                 || !AffectedStacks.hasEditsOf(
                         context, head, context.change().getStatus().branch.changeCommit, Set.of())) {
             return Optional.empty();

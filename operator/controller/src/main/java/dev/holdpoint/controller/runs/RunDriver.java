@@ -7,10 +7,8 @@ import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
-import dev.holdpoint.ports.RunVariables;
 import dev.holdpoint.ports.SecretStore;
 import dev.holdpoint.ports.SecretValues;
-import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.ports.UpstreamStates;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -34,14 +32,12 @@ public record RunDriver(SecretStore secrets, UpstreamOutputs upstreams, RoundDer
     /**
      * The secrets and upstream outputs that one run receives.
      *
-     * @param backends of the upstreams whose outputs the run reads itself
+     * @param runVariables name the upstreams whose outputs the run reads itself
      */
-    public record Supplies(SecretValues values, UpstreamStates upstreams, Map<String, StateBackend> backends) {
+    public record Supplies(SecretValues values, UpstreamStates upstreams, Map<String, String> runVariables) {
         public Assignment addTo(Assignment assignment) {
             Map<String, String> environment = new HashMap<>(assignment.environment());
-            if (!backends.isEmpty()) {
-                environment.put(RunVariables.UPSTREAM_BACKENDS, StateBackend.encode(backends));
-            }
+            environment.putAll(runVariables);
             return assignment
                     .in(environment)
                     .with(assignment.inputs().withSecrets(values).withUpstreams(upstreams));
@@ -96,7 +92,7 @@ public record RunDriver(SecretStore secrets, UpstreamOutputs upstreams, RoundDer
                 StackSecretValues.read(
                         secrets, context.stack(), context.settings().stack().getSpec(), kind),
                 kind == RunKind.PLAN ? upstreams.read(context) : UpstreamStates.NONE,
-                kind == RunKind.PLAN ? upstreams.backends(context) : Map.of());
+                kind == RunKind.PLAN ? upstreams.runVariables(context) : Map.of());
     }
 
     /** @param masked if empty, none of the run's text is kept */

@@ -11,6 +11,7 @@ import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.Diagnostic;
 import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunVariables;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.ports.StateOutputs;
@@ -26,6 +27,7 @@ import dev.holdpoint.review.scan.RemoteStateOverride;
 import dev.holdpoint.review.text.SecretParts;
 import dev.holdpoint.settings.SettingsVerifier;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,15 +88,29 @@ public final class UpstreamOutputs {
         return new UpstreamStates(outputs);
     }
 
-    /** The upstreams whose outputs the plan run reads from the team's backend itself. Only an observing stack has any. */
-    public Map<String, StateBackend> backends(ChangeContext context) {
+    /** The {@link RunVariables} with which an observing stack's plan run reads its observing upstreams from the team's backend. */
+    public Map<String, String> runVariables(ChangeContext context) {
         Map<String, StateBackend> backends = new HashMap<>();
-        if (context.settings().observes()) {
-            StackUpstreams.names(context.settings().stack().getSpec())
-                    .forEach(name -> StateBackend.of(demandConsent(context, name))
-                            .ifPresent(backend -> backends.put(name, backend)));
+        List<String> masked = new ArrayList<>();
+        for (String name : context.settings().observes()
+                ? StackUpstreams.names(context.settings().stack().getSpec())
+                : Set.<String>of()) {
+            StackSpec upstream = demandConsent(context, name);
+            StateBackend.of(upstream).ifPresent(backend -> backends.put(name, backend));
+            // The run must not get the upstream's Secrets, so it cannot tell which outputs contain one.
+            if (upstream.secrets != null
+                    && upstream.secrets.variables != null
+                    && !upstream.secrets.variables.isEmpty()) {
+                masked.add(name);
+            }
         }
-        return backends;
+        return backends.isEmpty()
+                ? Map.of()
+                : Map.of(
+                        RunVariables.UPSTREAM_BACKENDS,
+                        StateBackend.encode(backends),
+                        RunVariables.MASKED_UPSTREAMS,
+                        String.join(" ", masked));
     }
 
     private Set<String> secretVariables(String name, StackSpec stack) {
