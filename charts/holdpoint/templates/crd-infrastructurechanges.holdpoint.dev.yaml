@@ -667,9 +667,17 @@ spec:
               permission:
                 description: Set if the change has capabilities that a person must allow before it is planned.
                 properties:
+                  allowedAt:
+                    description: "When the operator saw the permission, in RFC 3339; absent until then."
+                    maxLength: 40
+                    type: string
                   allowedBy:
                     description: The person who allowed it; absent until then.
                     maxLength: 63
+                    type: string
+                  askedAt:
+                    description: "When the change began to wait for the permission, in RFC 3339. Absent if it never waited."
+                    maxLength: 40
                     type: string
                   byComment:
                     description: Whether a comment on the pull request can allow it. A signed tag always can.

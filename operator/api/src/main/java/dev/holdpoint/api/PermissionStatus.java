@@ -29,4 +29,13 @@ public final class PermissionStatus {
     @Size(max = 63)
     @JsonPropertyDescription("The person who allowed it; absent until then.")
     public String allowedBy;
+
+    @Size(max = 40)
+    @JsonPropertyDescription(
+            "When the change began to wait for the permission, in RFC 3339. Absent if it never waited.")
+    public String askedAt;
+
+    @Size(max = 40)
+    @JsonPropertyDescription("When the operator saw the permission, in RFC 3339; absent until then.")
+    public String allowedAt;
 }

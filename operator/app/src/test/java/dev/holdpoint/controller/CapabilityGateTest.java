@@ -7,6 +7,9 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
+import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.core.ledger.ChangeSummary;
+import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.reconcile.BaseBranchShop;
@@ -14,6 +17,7 @@ import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.review.text.PullRequestText;
 import dev.holdpoint.testing.GitShop;
+import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -136,6 +140,33 @@ final class CapabilityGateTest {
                 .as("the attestor derives the same review")
                 .extracting(it -> it.person + " " + it.finding)
                 .containsExactly("ada null");
+    }
+
+    @Test
+    void the_ledger_keeps_how_long_the_change_waited_and_its_tier() {
+        shop.recordApply();
+        shop.push("ben", FILE, READ.formatted("a.txt"));
+        world.change(Phase.Pending);
+        assertHeld();
+        roles = new ShopAtWork(world, Shop.NOW.plusSeconds(300));
+        assertHeld();
+        allow("ada", tag("ada"), status().permission.commit);
+        roles = new ShopAtWork(world, Shop.NOW.plusSeconds(600));
+        roles.publishRound();
+        roles = new ShopAtWork(world, Shop.NOW.plusSeconds(900));
+
+        roles.withdraw();
+        roles.control();
+        roles.attest();
+
+        ChangeSummary.Permission waited =
+                new ChangeSummary.Permission(Shop.NOW, Optional.of(Shop.NOW.plusSeconds(600)));
+        assertThat(world.git.append().proven().getLast().fact())
+                .isInstanceOfSatisfying(
+                        ChangeEnded.class,
+                        end -> assertThat(end.summary())
+                                .contains(new ChangeSummary(
+                                        Shop.STACK, false, Shop.NOW, Optional.of(Tier.HIGH), Optional.of(waited))));
     }
 
     @Test

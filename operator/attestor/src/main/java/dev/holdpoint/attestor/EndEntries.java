@@ -8,11 +8,16 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.core.ledger.ChangeSummary;
 import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.state.StateRestores;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Builds the ledger entry for a change that has ended. */
@@ -39,7 +44,30 @@ final class EndEntries {
                 outcome.map(o -> o.message).orElse(status.message == null ? "" : status.message),
                 StateRestores.of(context.change())
                         .filter(restore -> end == ChangeEnded.End.APPLIED)
-                        .map(RestoreSource::label));
+                        .map(RestoreSource::label),
+                Optional.of(summary(context, status)));
+    }
+
+    private static ChangeSummary summary(ChangeContext context, ChangeStatus status) {
+        return new ChangeSummary(
+                context.stack(),
+                Boolean.TRUE.equals(status.observed),
+                Instant.parse(context.change().getMetadata().getCreationTimestamp()),
+                Optional.ofNullable(status.plan)
+                        .map(plan -> plan.tier)
+                        .map(tier -> Tier.valueOf(tier.name().toUpperCase(Locale.ROOT))),
+                Optional.ofNullable(status.permission)
+                        .flatMap(it -> time(it.askedAt)
+                                .map(asked -> new ChangeSummary.Permission(asked, time(it.allowedAt)))));
+    }
+
+    /** A time that cannot be read must not keep the end out of the ledger. */
+    private static Optional<Instant> time(String text) {
+        try {
+            return Optional.ofNullable(text).map(Instant::parse);
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<String> merge(ChangeContext context, int round) {

@@ -14,6 +14,11 @@ public final class UserError extends RuntimeException {
         this.exit = exit;
     }
 
+    /** The same error with more text. */
+    public UserError followedBy(String text) {
+        return new UserError(exit, getMessage() + text);
+    }
+
     /** Runs a command and returns its exit code, or that of its error. */
     public static int reported(CommandSpec spec, IntSupplier command) {
         try {

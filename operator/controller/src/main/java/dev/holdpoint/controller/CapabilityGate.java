@@ -13,6 +13,7 @@ import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +99,8 @@ final class CapabilityGate {
         return new Hold(Excerpt.marked(message, MAX_MESSAGE), Actor.APPROVERS);
     }
 
-    PermissionStatus status() {
+    /** @param before the status so far; a wait goes on when a moved base branch gives the change another commit */
+    PermissionStatus status(Optional<PermissionStatus> before, Instant now) {
         PermissionStatus status = new PermissionStatus();
         status.commit = allowance.commit();
         status.capabilities = altered.stream()
@@ -108,6 +110,15 @@ final class CapabilityGate {
         status.eligible = allowance.eligible().stream().limit(MAX_PEOPLE).toList();
         status.byComment = byComment;
         status.allowedBy = allowedBy.orElse(null);
+        String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
+        if (isClosed()) {
+            status.askedAt = before.filter(it -> it.allowedBy == null)
+                    .map(it -> it.askedAt)
+                    .orElse(time);
+        } else {
+            status.askedAt = before.map(it -> it.askedAt).orElse(null);
+            status.allowedAt = before.map(it -> it.allowedAt).orElse(time);
+        }
         return status;
     }
 

@@ -28,6 +28,7 @@ import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The controller's reconciler. It creates branches, plans, previews and merges. It cannot approve, take a lock or write
@@ -105,8 +106,10 @@ final class ControllerRole implements Role {
             status.queue = turns.status(change).orElse(null);
             status.obstacle = decision.obstacle().map(Phases::obstacle).orElse(null);
             if (decision.step() instanceof Step.StartPlan || decision.step() instanceof Step.AwaitPermission) {
-                status.permission =
-                        seen.gate().get().map(CapabilityGate::status).orElse(null);
+                status.permission = seen.gate()
+                        .get()
+                        .map(gate -> gate.status(Optional.ofNullable(status.permission), clock.instant()))
+                        .orElse(null);
             }
             previousRound(status, change, decision);
             timings(status, seen, decision.step(), outcome);

@@ -86,6 +86,27 @@ public final class SettingsRevision {
         return YamlDocuments.read(edited).ok().filter(expected::equals).map(same -> edited);
     }
 
+    /**
+     * The text without one field of a spec.
+     *
+     * @return empty if the document's spec is not written as indented lines
+     */
+    public static Optional<String> withoutField(String text, int index, String name) {
+        if (text.contains("\r\n")) {
+            return withoutField(text.replaceAll("\r+\n", "\n"), index, name)
+                    .map(edited -> edited.replace("\n", "\r\n"));
+        }
+        Map<String, Integer> fields = specFields(text).get(index);
+        List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));
+        if (fields.containsKey(name) && fields.get(name) < lines.size()) {
+            removeList(lines, fields.get(name));
+        }
+        String edited = String.join("\n", lines);
+        List<JsonNode> expected = YamlDocuments.read(text).orThrow();
+        ((ObjectNode) expected.get(index).path("spec")).remove(name);
+        return YamlDocuments.read(edited).ok().filter(expected::equals).map(same -> edited);
+    }
+
     /** Removes a field and its items. Comments stay, because one may belong to the next field. */
     private static void removeList(List<String> lines, int start) {
         int depth = indent(lines.remove(start));

@@ -19,6 +19,7 @@ import dev.holdpoint.cli.approval.VoteCommand;
 import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.cli.check.ReviewCommand;
 import dev.holdpoint.cli.check.ScanCommand;
+import dev.holdpoint.cli.cutover.CutoverCommand;
 import dev.holdpoint.cli.follow.CancelCommand;
 import dev.holdpoint.cli.follow.ListCommand;
 import dev.holdpoint.cli.follow.LogsCommand;
@@ -35,6 +36,7 @@ import dev.holdpoint.cli.ledger.WhyCommand;
 import dev.holdpoint.cli.notifications.NotificationsCommand;
 import dev.holdpoint.cli.propose.ProposeCommand;
 import dev.holdpoint.cli.recover.RecoverCommand;
+import dev.holdpoint.cli.report.ReportCommand;
 import dev.holdpoint.cli.settings.SettingsCommand;
 import dev.holdpoint.cli.state.OutputCommand;
 import dev.holdpoint.cli.state.StateCommand;
@@ -103,6 +105,7 @@ final class Commands {
                 "install",
                 "Installs or updates Holdpoint from the folder that init wrote.",
                 () -> new InstallCommand());
+        list(Group.SET_UP, "cutover", "Leads a stack from observing to enforcing.", () -> new CutoverCommand());
         list(
                 Group.SET_UP,
                 "adopt",
@@ -185,6 +188,7 @@ final class Commands {
                 "verify",
                 "Verifies the ledger in a clone and every decision in it.",
                 () -> new VerifyCommand());
+        list(Group.CHECK, "report", "Sums up the changes, refusals and waits of a period.", () -> new ReportCommand());
         list(Group.CHECK, "vote", "Verifies one signed vote.", () -> new VoteToolsCommand());
 
         list(Group.TOOLS, "mcp", "Serves an agent's tools over MCP.", () -> new McpCommand(System.in, System.out));

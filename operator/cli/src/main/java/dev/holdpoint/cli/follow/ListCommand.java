@@ -2,13 +2,12 @@ package dev.holdpoint.cli.follow;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.TextTable;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,13 +72,6 @@ public final class ListCommand implements Callable<Integer> {
                     .map(cell -> cell == null ? "-" : Sentences.visible(cell))
                     .toList());
         }
-        String format = IntStream.range(0, HEADER.size() - 1)
-                .map(column -> rows.stream()
-                        .mapToInt(row -> row.get(column).length())
-                        .max()
-                        .orElseThrow())
-                .mapToObj(width -> "%-" + width + "s  ")
-                .collect(Collectors.joining("", "", "%s"));
-        return rows.stream().map(row -> format.formatted(row.toArray())).toList();
+        return TextTable.lines(rows);
     }
 }

@@ -9,6 +9,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Pause;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.install.DocumentSearch;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.kubernetes.KubeFailure;
@@ -93,7 +94,7 @@ record ClusterGuard(KubernetesClient client, DeletionGuard guard, StackSpec stac
     /** Replaces the spec, unless somebody else has since it was read. */
     void apply(DeletionGuard next) {
         DeletionGuard current = named(client, DeletionGuard.class, name());
-        if (!GuardFile.same(current, guard)) {
+        if (!DocumentSearch.same(current, guard)) {
             throw new UserError(
                     Exit.UNAVAILABLE,
                     "somebody edited the guard " + name()

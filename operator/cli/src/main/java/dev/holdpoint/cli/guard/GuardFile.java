@@ -1,21 +1,16 @@
 package dev.holdpoint.cli.guard;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.SettingsYaml;
+import dev.holdpoint.cli.install.DocumentSearch;
 import dev.holdpoint.cli.settings.DocumentEditor;
-import dev.holdpoint.cli.settings.SettingsFolder;
-import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.review.text.Sentences;
-import dev.holdpoint.settings.CanonicalSettings;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,34 +18,6 @@ import java.util.stream.Stream;
 
 /** A guard in the user's settings folder. The lift is written there, so that the next {@code install} agrees with the cluster. */
 record GuardFile(DocumentEditor editor) {
-    /** Searches the folders in order, and skips those of other installations. */
-    static Optional<GuardFile> find(SettingsInput input, List<Path> folders, String name, ApproverRoster roster) {
-        for (Path folder : folders) {
-            Optional<GuardFile> found = Optional.empty();
-            boolean otherRoster = false;
-            for (Path file : SettingsFolder.files(input, folder)) {
-                List<HasMetadata> objects = input.objects(file);
-                for (int i = 0; i < objects.size(); i++) {
-                    HasMetadata object = objects.get(i);
-                    otherRoster |= object instanceof ApproverRoster && !same(object, roster);
-                    if (object instanceof DeletionGuard
-                            && name.equals(object.getMetadata().getName())) {
-                        found = Optional.of(new GuardFile(new DocumentEditor(input, file, i, roster)));
-                    }
-                }
-            }
-            if (found.isPresent() && !otherRoster) {
-                return found;
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Ignores the signatures. */
-    static boolean same(HasMetadata one, HasMetadata other) {
-        CanonicalSettings texts = new CanonicalSettings();
-        return texts.document(one).fingerprint().equals(texts.document(other).fingerprint());
-    }
 
     DeletionGuard guard() {
         return (DeletionGuard) editor.object();
@@ -64,13 +31,13 @@ record GuardFile(DocumentEditor editor) {
     /** Refuses a file that is behind the cluster, or differs from it in more than lifts. */
     void requireBasedOn(DeletionGuard applied) {
         DeletionGuard own = guard();
-        if (same(own, applied)) {
+        if (DocumentSearch.same(own, applied)) {
             return;
         }
         boolean newer = own.getSpec().version > applied.getSpec().version;
         own.getSpec().version = applied.getSpec().version;
         own.getSpec().lifts = applied.getSpec().lifts;
-        if (!newer || !same(own, applied)) {
+        if (!newer || !DocumentSearch.same(own, applied)) {
             throw new UserError(
                     Exit.BAD_INPUT,
                     editor.file() + " differs from version " + applied.getSpec().version

@@ -5,11 +5,10 @@ import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.install.DocumentSearch;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
@@ -18,8 +17,6 @@ import dev.holdpoint.core.verdict.input.TestedBackup;
 import dev.holdpoint.review.derive.Disposal;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +24,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -100,7 +96,10 @@ public final class GuardLiftCommand implements Callable<Integer> {
 
     private int lift(ClusterGuard applied) {
         TypeFacts facts = applied.covered(address);
-        GuardFile file = GuardFile.find(new SettingsInput(spec), folders(), name, applied.roster())
+        GuardFile file = new DocumentSearch(
+                        new SettingsInput(spec), Optional.ofNullable(folder), user.environment(), applied.roster())
+                .find(DeletionGuard.class, name)
+                .map(GuardFile::new)
                 .orElseThrow(
                         () -> new UserError(
                                 Exit.BAD_INPUT,
@@ -128,23 +127,6 @@ public final class GuardLiftCommand implements Callable<Integer> {
                         end(lift))
                 .forEach(this::say);
         return missing.isEmpty() ? Exit.DONE : Exit.HUMANS;
-    }
-
-    private List<Path> folders() {
-        if (folder != null) {
-            return List.of(folder);
-        }
-        try {
-            return Stream.concat(Stream.of(Path.of(".")), new KnownFolders(user.environment()).all().stream())
-                    .map(root -> new InstallFolder(root.normalize()))
-                    .filter(it -> Files.exists(it.values()))
-                    .map(InstallFolder::settings)
-                    .filter(Files::isDirectory)
-                    .toList();
-        } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "cannot read the list of your folders (" + e.getMessage() + "); pass --dir");
-        }
     }
 
     private boolean needsBackup(StackSpec stack, TypeFacts facts) {

@@ -25,6 +25,7 @@ final class PersonalActions {
             "init",
             "install",
             "recover",
+            "cutover",
             "settings sign",
             "settings edit",
             "state import",

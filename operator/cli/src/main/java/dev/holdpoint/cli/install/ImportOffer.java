@@ -1,12 +1,8 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.Phase;
-import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.state.StateImport;
 import dev.holdpoint.kubernetes.storage.StateClient;
@@ -18,7 +14,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import picocli.CommandLine.Model.CommandSpec;
@@ -96,24 +91,6 @@ record ImportOffer(
         boolean onForge = settings.all(ChangeRepository.class).stream()
                 .anyMatch(it -> it.getSpec().forge != null
                         && it.getMetadata().getName().equals(state.stack().getSpec().repository));
-        InfrastructureChange change = opened;
-        while (onForge && awaitsPullRequest(change) && Instant.now().isBefore(end)) {
-            Pause.of(Duration.ofMillis(500));
-            change = cluster.change(
-                            opened.getMetadata().getNamespace(),
-                            opened.getMetadata().getName())
-                    .orElseThrow(() -> new UserError(Exit.REFUSED, "the import of " + state.name() + " was deleted"));
-        }
-        return StateImport.follow(cluster, change, Duration.between(Instant.now(), end), out);
-    }
-
-    private static boolean awaitsPullRequest(InfrastructureChange change) {
-        ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
-        boolean progressing = ChangeState.isBeforeReview(change)
-                ? status.nextActor == null || status.nextActor.equals("holdpoint")
-                : status.phase == Phase.AwaitingApproval;
-        return progressing
-                && (status.pullRequest == null
-                        || (status.pullRequest.url == null && status.pullRequest.problem == null));
+        return StateImport.follow(cluster, opened, onForge, Duration.between(Instant.now(), end), out);
     }
 }

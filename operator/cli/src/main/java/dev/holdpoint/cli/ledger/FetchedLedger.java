@@ -52,16 +52,20 @@ public final class FetchedLedger {
                                 + "). If you reach the repository by another URL, pass --git-url.");
             }
             Clone clone = new Clone(folder.path());
-            return clone.commit(LedgerFolder.BRANCH).map(commit -> verified(clone, commit, root));
+            return clone.commit(LedgerFolder.BRANCH).map(commit -> verified(clone, commit, Optional.of(root)));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write a temporary file", e);
         }
     }
 
-    private static LedgerProof.Result.Sound verified(Clone clone, String commit, Sha256 root) {
+    /**
+     * The ledger at a commit of a clone.
+     *
+     * @throws UserError if it does not verify
+     */
+    static LedgerProof.Result.Sound verified(Clone clone, String commit, Optional<Sha256> root) {
         try {
-            return switch (new LedgerInClone(clone, commit)
-                    .prove(new LedgerProof(Optional.of(root)), Optional.empty())) {
+            return switch (new LedgerInClone(clone, commit).prove(new LedgerProof(root), Optional.empty())) {
                 case LedgerProof.Result.Broken(var file, var why) -> throw broken(file, why);
                 case LedgerProof.Result.Sound sound -> audited(sound);
             };
@@ -83,7 +87,8 @@ public final class FetchedLedger {
     private static UserError broken(String where, String why) {
         return new UserError(
                 Exit.REFUSED,
-                "the ledger does not verify at " + where + ": " + why + ". Check that the folder belongs to this"
+                "the ledger does not verify at " + where + ": " + why
+                        + ". Check that the folder or fingerprint belongs to this"
                         + " repository, and compare the branch holdpoint-ledger with an older clone.");
     }
 }

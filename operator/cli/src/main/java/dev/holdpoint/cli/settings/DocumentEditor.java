@@ -70,11 +70,19 @@ public record DocumentEditor(SettingsInput input, Path file, int index, Approver
      * @param yaml as {@link SettingsRevision#withField} takes it
      */
     public void revise(long version, String field, String yaml, UserKey key) {
-        write(
-                SettingsRevision.revise(input.text(file), index, version)
-                        .flatMap(text -> SettingsRevision.withField(text, index, field, yaml))
-                        .orElseThrow(this::notEditable),
-                key);
+        revise(version, Map.of(field, Optional.of(yaml)), key);
+    }
+
+    /** The same for several fields. One without a value is removed. */
+    public void revise(long version, Map<String, Optional<String>> fields, UserKey key) {
+        Optional<String> edited = SettingsRevision.revise(input.text(file), index, version);
+        for (Map.Entry<String, Optional<String>> field : fields.entrySet()) {
+            edited = edited.flatMap(text -> field.getValue().isPresent()
+                    ? SettingsRevision.withField(
+                            text, index, field.getKey(), field.getValue().get())
+                    : SettingsRevision.withoutField(text, index, field.getKey()));
+        }
+        write(edited.orElseThrow(this::notEditable), key);
     }
 
     /** Sets the version, adds items to the lists with these names, and replaces all signatures by the user's. */

@@ -28,12 +28,12 @@ import java.util.Optional;
  *
  * @param bytes UTF-8 with LF line ends and no BOM, however the file was saved
  */
-record StateFile(byte[] bytes, RegisteredState state) {
+public record StateFile(byte[] bytes, RegisteredState state) {
     private static final JsonFactory JSON = new JsonFactory();
     private static final String PULL = "Import the output of `terraform state pull` or `tofu state pull`.";
 
     /** @param name a path, or {@code -} for standard input */
-    static StateFile read(String name) {
+    public static StateFile read(String name) {
         boolean piped = name.equals("-");
         if (!piped && !Files.exists(Path.of(name))) {
             throw error(name, "there is no such file.");
@@ -49,7 +49,8 @@ record StateFile(byte[] bytes, RegisteredState state) {
         }
     }
 
-    static StateFile of(String name, byte[] raw) {
+    /** @param name for messages */
+    public static StateFile of(String name, byte[] raw) {
         Charset charset = charset(raw);
         if (raw.length > (charset.equals(StandardCharsets.UTF_8) ? 1 : 2) * StateStore.MAX_STATE) {
             throw tooLarge(name);
@@ -86,7 +87,7 @@ record StateFile(byte[] bytes, RegisteredState state) {
     }
 
     /** What the review will show, for the user to compare. */
-    String summary() {
+    public String summary() {
         int count = state.managed().size();
         return count + (count == 1 ? " resource" : " resources") + ", lineage " + state.lineage() + ", serial "
                 + state.serial() + ", SHA-256 " + digest();

@@ -1,10 +1,14 @@
 package dev.holdpoint.cli.state;
 
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateSource;
+import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Pause;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.Namespaces;
@@ -12,11 +16,13 @@ import dev.holdpoint.kubernetes.storage.StateClient;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Uploads a state and opens the change that imports it, for {@code state import} and {@code install}.
+ * Uploads a state and opens the change that imports it, for {@code state import}, {@code install} and {@code cutover}.
  *
  * @param name of the change; null to derive it from the stack and the state
  */
@@ -31,12 +37,39 @@ public record StateImport(String stack, String namespace, String name, String re
         return new StateImport(stack, Namespaces.AGENTS, null, DEFAULT_REASON).open(cluster, state);
     }
 
-    /** Waits for the review, and prints where it is and how to approve. */
-    public static int follow(StateClient cluster, InfrastructureChange change, Duration limit, PrintWriter out) {
-        return new ImportProgress(cluster, out).follow(change, limit);
+    /**
+     * Waits for the review, and prints where it is and how to approve.
+     *
+     * @param onForge whether the change gets a pull request, which is then waited for too
+     */
+    public static int follow(
+            StateClient cluster, InfrastructureChange opened, boolean onForge, Duration limit, PrintWriter out) {
+        Instant end = Instant.now().plus(limit);
+        InfrastructureChange change = opened;
+        while (onForge && awaitsPullRequest(change) && Instant.now().isBefore(end)) {
+            Pause.of(Duration.ofMillis(500));
+            change = cluster.change(
+                            opened.getMetadata().getNamespace(),
+                            opened.getMetadata().getName())
+                    .orElseThrow(() -> new UserError(
+                            Exit.REFUSED,
+                            "the import of " + opened.getSpec().stacks.getFirst() + " was deleted"));
+        }
+        return new ImportProgress(cluster, out).follow(change, Duration.between(Instant.now(), end));
     }
 
-    InfrastructureChange open(StateClient cluster, StateFile state) {
+    private static boolean awaitsPullRequest(InfrastructureChange change) {
+        ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
+        boolean progressing = ChangeState.isBeforeReview(change)
+                ? status.nextActor == null || status.nextActor.equals("holdpoint")
+                : status.phase == Phase.AwaitingApproval;
+        return progressing
+                && (status.pullRequest == null
+                        || (status.pullRequest.url == null && status.pullRequest.problem == null));
+    }
+
+    /** Opens the import, or finds the open one of the same bytes. */
+    public InfrastructureChange open(StateClient cluster, StateFile state) {
         String user = StateChanges.person(cluster, "import");
         StackState target = ClusterOptions.stack(cluster, stack);
         if (target.getStatus() != null && target.getStatus().current != null) {

@@ -1,11 +1,17 @@
 package dev.holdpoint.cli.state;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.ClusterOptions;
+import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -66,11 +72,34 @@ public final class StateImportCommand implements Callable<Integer> {
         return UserError.reported(spec, () -> {
             StateFile state = StateFile.read(file);
             out().println("State: " + state.summary());
-            try (StateClient cluster = options.connect()) {
+            try (KubernetesClient client = options.client()) {
+                StateClient cluster = new StateClient(client);
+                requireEnforcing(client);
                 InfrastructureChange change = new StateImport(stack, namespace, name, reason).open(cluster, state);
                 return new ImportProgress(cluster, out()).follow(change, Duration.ofSeconds(wait));
             }
         });
+    }
+
+    /** The operator refuses such an import in any case, but only after the upload, which nobody can delete. */
+    private void requireEnforcing(KubernetesClient client) {
+        ClusterOptions.stack(new StateClient(client), stack);
+        try {
+            InfrastructureStack found =
+                    client.resources(InfrastructureStack.class).withName(stack).get();
+            if (found != null && found.getSpec().observes()) {
+                throw new UserError(
+                        Exit.REFUSED,
+                        "the stack " + stack
+                                + " only observes, so Holdpoint stores no state for it. To move the state, run `holdpoint cutover "
+                                + stack + "`.");
+            }
+        } catch (KubernetesClientException e) {
+            // An importer needs no permission to read stacks.
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw KubeFailure.of("read the stack " + stack, e);
+            }
+        }
     }
 
     private PrintWriter out() {

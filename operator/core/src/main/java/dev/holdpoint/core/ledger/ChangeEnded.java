@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param mergeCommit where its edits reached the base branch
  * @param message for people; cut to one line
  * @param restoredFrom for a state restore, which applies no commit: "serial 7" or "candidate ID"
+ * @param summary empty in an entry of an earlier release
  */
 public record ChangeEnded(
         End end,
@@ -23,7 +24,8 @@ public record ChangeEnded(
         Optional<StateMove> state,
         Optional<String> mergeCommit,
         String message,
-        Optional<String> restoredFrom)
+        Optional<String> restoredFrom,
+        Optional<ChangeSummary> summary)
         implements Fact {
     private static final int MAX_MESSAGE = 2000;
 
@@ -82,7 +84,7 @@ public record ChangeEnded(
                 .strip();
     }
 
-    /** The end of a change that restores no state. */
+    /** The end of a change that restores no state, without a summary. */
     public ChangeEnded(
             End end,
             Subject subject,
@@ -90,7 +92,7 @@ public record ChangeEnded(
             Optional<StateMove> state,
             Optional<String> mergeCommit,
             String message) {
-        this(end, subject, order, state, mergeCommit, message, Optional.empty());
+        this(end, subject, order, state, mergeCommit, message, Optional.empty(), Optional.empty());
     }
 
     static ChangeEnded read(FactReader in) {
@@ -108,7 +110,8 @@ public record ChangeEnded(
                                 lineage, in.number("State-Serial-Before"), in.number("State-Serial-After"))),
                 in.optional("Merge-Commit"),
                 in.text("Message"),
-                in.optional("State-Restored-From"));
+                in.optional("State-Restored-From"),
+                ChangeSummary.read(in));
     }
 
     @Override
@@ -135,6 +138,7 @@ public record ChangeEnded(
         });
         mergeCommit.ifPresent(it -> fields.put("Merge-Commit", it));
         restoredFrom.ifPresent(it -> fields.put("State-Restored-From", it));
+        summary.ifPresent(it -> it.addFields(fields));
         fields.put("Message", message);
         return fields;
     }

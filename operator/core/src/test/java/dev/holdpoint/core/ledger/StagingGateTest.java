@@ -143,7 +143,8 @@ class StagingGateTest {
                         end.state(),
                         end.mergeCommit(),
                         end.message(),
-                        Optional.of("serial 7")));
+                        Optional.of("serial 7"),
+                        Optional.empty()));
 
         return StackApply.of(book.history().proven(), Book.STACK);
     }

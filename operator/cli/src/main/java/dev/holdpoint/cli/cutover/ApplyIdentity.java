@@ -1,0 +1,104 @@
+package dev.holdpoint.cli.cutover;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
+import dev.holdpoint.cli.init.AwsApplyRoles;
+import dev.holdpoint.cli.install.InstallFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the stack's applies will have credentials. Only an approved apply gets the apply identity, so no check can try it.
+ *
+ * @param engine the program that a printed command starts
+ */
+record ApplyIdentity(StackFile file, String engine) {
+    List<Finding> findings() {
+        StackSpec spec = file.enforcing().getSpec();
+        String edit = "holdpoint settings edit -f " + ShellWord.of(file.editor().file());
+        List<Finding> all = new ArrayList<>();
+        if (spec.cloud != null && has(spec.cloud.plan) && !has(spec.cloud.apply)) {
+            all.add(Finding.ill(
+                    "the stack has a cloud identity for plans, and none for applies",
+                    "create one (docs/install/cloud-sign-in.md), add it as cloud.apply with `" + edit
+                            + "`, and apply that with `holdpoint install`"));
+        }
+        if (spec.secrets != null && has(spec.secrets.planEnv) && !has(spec.secrets.applyEnv)) {
+            all.add(Finding.warning(
+                    "plans get secrets in their environment, and applies get none",
+                    "if a provider needs them, add secrets.applyEnv with `" + edit + "`"));
+        }
+        file.folder().ifPresent(folder -> all.addAll(awsRoles(folder)));
+        return all;
+    }
+
+    private static boolean has(List<?> list) {
+        return list != null && !list.isEmpty();
+    }
+
+    /** Adds the apply role to the modules that {@code init} wrote. A module's local state shows whether the user has applied that. */
+    private List<Finding> awsRoles(InstallFolder folder) {
+        List<Path> edited;
+        List<Path> modules;
+        try (Stream<Path> children = Files.list(folder.root())) {
+            edited = AwsApplyRoles.enable(folder, name());
+            modules = children.filter(it -> it.getFileName().toString().startsWith("aws-roles")
+                            && Files.exists(it.resolve("stack-" + name() + ".tf")))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "cannot add the apply role to the modules in " + folder.root() + ": " + e.getMessage());
+        }
+        List<Finding> all = new ArrayList<>();
+        for (Path module : modules) {
+            String apply = engine + " -chdir=" + ShellWord.of(module) + " init && " + engine + " -chdir="
+                    + ShellWord.of(module) + " apply";
+            Path state = module.resolve("terraform.tfstate");
+            boolean local = state.toFile().length() > 0;
+            if (local && hasApplyRole(state)) {
+                all.add(Finding.well("the apply role is in the state of " + module));
+            } else if (local || edited.contains(module)) {
+                all.add(Finding.ill(
+                        "the apply role is now in " + module + ", and is not created yet",
+                        "create it, as an administrator of the AWS account: " + apply));
+            } else {
+                all.add(Finding.warning(
+                        module + " has no local state that shows whether the apply role exists",
+                        "unless you have done so, create it: " + apply));
+            }
+        }
+        return all;
+    }
+
+    private boolean hasApplyRole(Path state) {
+        try {
+            return new JsonMapper()
+                    .readTree(state.toFile())
+                    .path("resources")
+                    .valueStream()
+                    .filter(it -> it.path("type").asText().equals("aws_iam_role")
+                            && it.path("name").asText().equals("stack_" + name()))
+                    .flatMap(it -> it.path("instances").valueStream())
+                    .anyMatch((JsonNode instance) ->
+                            instance.path("index_key").asText().equals("apply"));
+        } catch (IOException e) {
+            throw new UserError(
+                    Exit.BAD_INPUT, state + " cannot be read as a state file. Restore it from Git or its backup.");
+        }
+    }
+
+    private String name() {
+        return file.applied().getMetadata().getName();
+    }
+}

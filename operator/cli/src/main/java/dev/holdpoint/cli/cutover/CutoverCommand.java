@@ -1,0 +1,206 @@
+package dev.holdpoint.cli.cutover;
+
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.ClusterOptions;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.install.DocumentSearch;
+import dev.holdpoint.cli.ledger.CloneOptions;
+import dev.holdpoint.cli.settings.DocumentEditor;
+import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.UserKey;
+import dev.holdpoint.cli.state.StateFile;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.ports.Unavailable;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code cutover}: the options, and the user's side of a {@link Cutover}. */
+@Command(
+        name = "cutover",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Leads a stack from observing to enforcing: checks its roles and the branch protection, signs the stack's next version,"
+                    + " imports the backend's state, and says how to make that backend read-only."
+                    + " Run it in your clone, with the credentials for the backend, and again after each step that it names.",
+            "Exit 0 when the cutover is complete; 2 for bad input; 3 when people must act; 4 when the import is refused or the"
+                    + " old backend was written after it; 5 to try again; 6 when a check fails."
+        })
+public final class CutoverCommand implements Callable<Integer> {
+    private static final String RETRY =
+            "\nNext: correct that, and run the command again. It continues where it stopped.";
+
+    private final UserSession user;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "STACK", description = "name of the stack")
+    private String name;
+
+    @Option(names = "--yes", description = "do not ask whether the pipeline is turned off")
+    private boolean yes;
+
+    @Option(names = "--allow-empty", description = "go on although the backend has no resources")
+    private boolean allowEmpty;
+
+    @Option(names = "--skip-check-run", description = "do not start the run of `doctor --stack`")
+    private boolean skipCheckRun;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description =
+                    "the folder with the settings (default: this folder, one that you installed from, or ~/holdpoint)")
+    private Path folder;
+
+    @Option(
+            names = "--key",
+            paramLabel = "PATH",
+            description = "your key; by default the one in ~/.ssh that may sign settings")
+    private Path key;
+
+    @Option(
+            names = "--state",
+            paramLabel = "FILE",
+            description = "a fresh output of `terraform state pull`, if this command cannot read the backend itself")
+    private Path state;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "how long to wait for the cluster at each step (default: ${DEFAULT-VALUE})")
+    private int timeout = 300;
+
+    @Mixin
+    private CloneOptions clone = new CloneOptions();
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    public CutoverCommand() {
+        this(UserSession.ofProcess());
+    }
+
+    public CutoverCommand(UserSession user) {
+        this.user = user;
+    }
+
+    @Override
+    public Integer call() {
+        return UserError.reported(spec, () -> {
+            try {
+                return run();
+            } catch (UserError e) {
+                throw e.followedBy(RETRY);
+            } catch (ParameterException e) {
+                throw new UserError(Exit.BAD_INPUT, e.getMessage() + RETRY);
+            } catch (Stalled e) {
+                throw new UserError(Exit.STALLED, e.getMessage() + RETRY);
+            } catch (Unavailable e) {
+                throw new UserError(Exit.UNAVAILABLE, e.getMessage() + RETRY);
+            }
+        });
+    }
+
+    private int run() {
+        if (state != null && state.toString().equals("-")) {
+            throw new UserError(Exit.BAD_INPUT, "--state takes a file, because standard input is for your answers");
+        }
+        try (KubernetesClient client = cluster.client()) {
+            ClusterStack stack = new ClusterStack(client, name, Duration.ofSeconds(timeout));
+            LocalEngine engine = new LocalEngine(stack.stack().getSpec().engine.name, user.environment());
+            clone.fetchLedger("Check your Git login.");
+            StackHistory history = StackHistory.of(clone.ledger(Optional.of(stack.rosterPin())), name);
+            return new Cutover(
+                            stack,
+                            new ThisMachine(stack, engine),
+                            new Cutover.Waivers(allowEmpty, skipCheckRun),
+                            spec.commandLine().getOut())
+                    .run(history);
+        }
+    }
+
+    private final class ThisMachine implements Cutover.Workplace {
+        private final ClusterStack stack;
+        private final LocalEngine engine;
+
+        ThisMachine(ClusterStack stack, LocalEngine engine) {
+            this.stack = stack;
+            this.engine = engine;
+        }
+
+        @Override
+        public BackendState pull(StateBackend backend) {
+            if (state == null) {
+                return engine.pull(backend);
+            }
+            spec.commandLine()
+                    .getOut()
+                    .println("Taking " + state + " for the backend's current state. Pull it again before each run.");
+            return BackendState.of(StateFile.read(state.toString()));
+        }
+
+        @Override
+        public DocumentEditor stackFile() {
+            return new DocumentSearch(
+                            new SettingsInput(spec), Optional.ofNullable(folder), user.environment(), stack.roster())
+                    .find(InfrastructureStack.class, name)
+                    .orElseThrow(
+                            () -> new UserError(
+                                    Exit.BAD_INPUT,
+                                    "found no folder with the stack " + name
+                                            + " and this cluster's roster. Name the installation's folder with --dir, and update it from Git."));
+        }
+
+        @Override
+        public UserKey key(DocumentEditor editor) {
+            return editor.key(Optional.ofNullable(key), user.environment());
+        }
+
+        @Override
+        public boolean confirms(String question) {
+            return yes || user.ask(spec, question).matches("(?i)y|yes");
+        }
+
+        @Override
+        public String engine() {
+            return engine.name();
+        }
+
+        @Override
+        public Clock clock() {
+            return user.clock().withZone(ZoneOffset.UTC);
+        }
+
+        @Override
+        public String again() {
+            String givenFlags = (allowEmpty ? " --allow-empty" : "")
+                    + (skipCheckRun ? " --skip-check-run" : "")
+                    + (folder == null ? "" : " --dir " + ShellWord.of(folder))
+                    + (key == null ? "" : " --key " + ShellWord.of(key))
+                    + (state == null ? "" : " --state " + ShellWord.of(state));
+            return "holdpoint cutover " + name + givenFlags + clone.flags() + cluster.flags();
+        }
+
+        @Override
+        public String clusterFlags() {
+            return cluster.flags();
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.holdpoint.cli.cutover;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.cli.ChangeFinder;
+import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.cli.ChangeState;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.follow.ChangeFollower;
+import dev.holdpoint.cli.state.StateFile;
+import dev.holdpoint.cli.state.StateImport;
+import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.ports.ChangeOperation;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps one import open for a stack without state, and replaces it when the backend has a newer state. */
+record CutoverImport(ClusterStack cluster, PrintWriter out) {
+    /** The reviewers read the reason, and a later run finds in it which state the import has. */
+    private static final String REASON = "Cutover from observing to enforcing. The old backend has ";
+
+    /** Returns the import once it waits for a person, or has stored the state. */
+    InfrastructureChange advance(StateFile current) {
+        String reason = REASON + StateMark.of(current) + ".";
+        InfrastructureChange change = withdrawOthers(reason).orElseGet(() -> {
+            out.println("Importing " + current.summary());
+            out.flush();
+            return new StateImport(cluster.name(), Namespaces.AGENTS, null, reason).open(cluster.states(), current);
+        });
+        if (!isStoring(change) && ChangeState.phase(change) != Phase.Approved) {
+            StateImport.follow(
+                    cluster.states(), change, cluster.repository().getSpec().forge != null, cluster.limit(), out);
+        } else if (!cluster.await(() -> cluster.stored().isPresent())) {
+            throw new UserError(
+                    Exit.UNAVAILABLE,
+                    "the import is approved, and has not stored the state yet; see `holdpoint status "
+                            + ChangeName.of(change) + "`");
+        }
+        return cluster.states()
+                .change(Namespaces.AGENTS, change.getMetadata().getName())
+                .orElse(change);
+    }
+
+    /** For a backend that has lost its resources. */
+    void withdraw() {
+        withdrawOthers("");
+    }
+
+    /** Returns the import that stays open. */
+    private Optional<InfrastructureChange> withdrawOthers(String reason) {
+        Optional<InfrastructureChange> kept = Optional.empty();
+        for (InfrastructureChange open : openImports()) {
+            if (isStoring(open) || !isOutdated(open, reason)) {
+                kept = Optional.of(open);
+            } else {
+                new ChangeFollower(cluster.client(), Namespaces.AGENTS)
+                        .withdraw(
+                                ChangeName.of(open).toString(),
+                                "The old backend was written after this import was opened.");
+                out.println("The old backend was written after the import " + ChangeName.of(open)
+                        + " was opened, so that import is withdrawn.");
+                out.println("Something still applies there: find it and stop it.");
+                out.flush();
+            }
+        }
+        return kept;
+    }
+
+    /** An import that somebody opened with {@code state import} is compared once it is stored. */
+    private static boolean isOutdated(InfrastructureChange change, String reason) {
+        String given = change.getSpec().reasoning;
+        return given != null && given.startsWith(REASON) && !given.equals(reason);
+    }
+
+    private static boolean isStoring(InfrastructureChange change) {
+        return List.of(Phase.Applying, Phase.Applied).contains(ChangeState.phase(change));
+    }
+
+    private List<InfrastructureChange> openImports() {
+        List<InfrastructureChange> open = new ArrayList<>();
+        new ChangeFinder(cluster.client(), Namespaces.AGENTS).forEach(change -> {
+            if (change.getSpec().stacks.contains(cluster.name())
+                    && ChangeOperation.of(change) instanceof ChangeOperation.Import
+                    && ChangeState.isOpen(change)) {
+                open.add(change);
+            }
+        });
+        return open;
+    }
+}

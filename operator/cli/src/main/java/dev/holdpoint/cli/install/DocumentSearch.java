@@ -1,0 +1,74 @@
+package dev.holdpoint.cli.install;
+
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.KnownFolders;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.settings.DocumentEditor;
+import dev.holdpoint.cli.settings.SettingsFolder;
+import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.settings.CanonicalSettings;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the file of a cluster's settings object in the user's folders. A command edits it there, so that the next {@code install} agrees
+ * with the cluster.
+ *
+ * @param named the folder or file of {@code --dir}
+ * @param roster the cluster's
+ */
+public record DocumentSearch(
+        SettingsInput input, Optional<Path> named, Map<String, String> environment, ApproverRoster roster) {
+    /** Searches the folders in order, and skips those of other installations. */
+    public Optional<DocumentEditor> find(Class<? extends HasMetadata> kind, String name) {
+        for (Path folder : folders()) {
+            Optional<DocumentEditor> found = Optional.empty();
+            boolean otherRoster = false;
+            for (Path file : SettingsFolder.files(input, folder)) {
+                List<HasMetadata> objects = input.objects(file);
+                for (int i = 0; i < objects.size(); i++) {
+                    HasMetadata object = objects.get(i);
+                    otherRoster |= object instanceof ApproverRoster && !same(object, roster);
+                    if (kind.isInstance(object)
+                            && name.equals(object.getMetadata().getName())) {
+                        found = Optional.of(new DocumentEditor(input, file, i, roster));
+                    }
+                }
+            }
+            if (found.isPresent() && !otherRoster) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Ignores the signatures. */
+    public static boolean same(HasMetadata one, HasMetadata other) {
+        CanonicalSettings texts = new CanonicalSettings();
+        return texts.document(one).fingerprint().equals(texts.document(other).fingerprint());
+    }
+
+    private List<Path> folders() {
+        if (named.isPresent()) {
+            return List.of(named.get());
+        }
+        try {
+            return Stream.concat(Stream.of(Path.of(".")), new KnownFolders(environment).all().stream())
+                    .map(root -> new InstallFolder(root.normalize()))
+                    .filter(it -> Files.exists(it.values()))
+                    .map(InstallFolder::settings)
+                    .filter(Files::isDirectory)
+                    .toList();
+        } catch (IOException e) {
+            throw new UserError(
+                    Exit.BAD_INPUT, "cannot read the list of your folders (" + e.getMessage() + "); pass --dir");
+        }
+    }
+}

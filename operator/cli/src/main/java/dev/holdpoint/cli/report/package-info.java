@@ -1,0 +1,2 @@
+/** {@code holdpoint report}: sums up a period from the ledger. */
+package dev.holdpoint.cli.report;
