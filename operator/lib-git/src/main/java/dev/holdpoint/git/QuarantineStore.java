@@ -1,5 +1,6 @@
 package dev.holdpoint.git;
 
+import dev.holdpoint.ports.FolderRemoval;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /**
  * An object store for untrusted refs and for the objects that this process writes, layered over the remote's trusted
@@ -49,7 +49,7 @@ final class QuarantineStore implements AutoCloseable {
         this.own = own;
         this.limits = limits;
         this.clock = clock;
-        remove(folder);
+        FolderRemoval.delete(folder);
         this.current = BoundedRepository.over(place(), own, List.of());
         this.born = clock.getAsLong();
     }
@@ -86,7 +86,7 @@ final class QuarantineStore implements AutoCloseable {
     private void next() throws IOException {
         if (before.isPresent()) {
             before.get().close();
-            remove(before.get().getDirectory().toPath());
+            FolderRemoval.delete(before.get().getDirectory().toPath());
         }
         before = Optional.of(current);
         generation++;
@@ -119,17 +119,6 @@ final class QuarantineStore implements AutoCloseable {
             }
         });
         return new Used(bytes.get(), packs.get());
-    }
-
-    private static void remove(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path path : all.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        }
     }
 
     @Override
