@@ -50,7 +50,7 @@ final class TestInstallation implements AutoCloseable {
     private static final long TOKEN_SECONDS = 12 * 3600;
 
     private static final Set<Phase> ENDS =
-            EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired);
+            EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired, Phase.Merged);
 
     private final InstalledCluster installed;
     private final KubernetesClient admin;

@@ -49,7 +49,7 @@ class RetentionPolicyTest {
     @EnumSource(
             value = Phase.class,
             mode = Mode.EXCLUDE,
-            names = {"Applied", "Failed", "Withdrawn", "Superseded", "Expired"})
+            names = {"Applied", "Failed", "Withdrawn", "Superseded", "Expired", "Merged"})
     void of_a_change_that_goes_on_the_plan_of_this_round_stays_and_the_one_before_goes(Phase phase) {
         assertThat(need(change(phase, 2), FREE).of(plan(2))).isPresent();
         assertThat(need(change(phase, 2), FREE).of(plan(1))).isEmpty();
@@ -85,7 +85,7 @@ class RetentionPolicyTest {
     @EnumSource(
             value = Phase.class,
             mode = Mode.INCLUDE,
-            names = {"Applied", "Failed", "Withdrawn", "Superseded", "Expired"})
+            names = {"Applied", "Failed", "Withdrawn", "Superseded", "Expired", "Merged"})
     void the_plan_of_an_ended_change_stays_until_its_end_is_in_the_ledger(Phase end) {
         assertThat(need(change(end, 1), FREE).of(FIRST)).isPresent();
         assertThat(need(recorded(end), FREE).of(FIRST)).isEmpty();

@@ -92,7 +92,7 @@ final class Commands {
             "dev",
             List.of("up", "down", "status", "image"),
             "dist",
-            List.of("--out", "--to", "--base", "--image"));
+            List.of("--out", "--to", "--base", "--image", "--portable"));
 
     static {
         list(
