@@ -30,7 +30,6 @@ import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.round.RoundReader;
@@ -63,6 +62,7 @@ final class ControllerObserver {
     private final WaitingRenders waiting;
     private final SshSigner operator;
     private final Changes changes;
+    private final EndObserver ends;
     private final BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits;
 
     ControllerObserver(
@@ -72,6 +72,7 @@ final class ControllerObserver {
             BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits) {
         this.changes = changes;
         this.splits = splits;
+        this.ends = new EndObserver(ports.runs(), parts, changes, splits);
         this.ports = ports;
         this.contextLoader = new ChangeContextLoader(ports);
         this.branches = parts.branches();
@@ -103,7 +104,7 @@ final class ControllerObserver {
             case ChangeContextLoader.Found.Missing(var why, var next) ->
                 bare(change, stage, new SettingsStanding.NotInForce(why, next));
             case ChangeContextLoader.Found.Set(var context) ->
-                stage.isEnd() ? ended(context, stage) : living(context, stage);
+                stage.isEnd() ? ends.observe(context, stage) : living(context, stage);
         };
     }
 
@@ -117,32 +118,6 @@ final class ControllerObserver {
     /** Everything unknown reads as "an earlier stage". */
     private ControllerObservation bare(InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
         return new SnapshotBuilder(stage, settings).withoutRound(change, successions);
-    }
-
-    private ControllerObservation ended(ChangeContext context, FlowPhase stage) {
-        SnapshotBuilder facts = new SnapshotBuilder(
-                stage, new SettingsStanding.InForce(context.settings().digest().hex()));
-        facts.context = Optional.of(context);
-        ChangeStatus status = context.change().getStatus();
-        boolean ended = context.hasEnded();
-        // The attestor records an applied change when it has seen the merge: what the base becomes later undoes
-        // nothing.
-        facts.merged = ended || onBase(context, status);
-        // Until then D8 keeps the object, and its branch stays: unlocking the stack needs both.
-        facts.recorded = ended && !new StateView(context.state()).waitsFor(context.change());
-        Optional<Runs.Observation> job = status.approval == null
-                ? Optional.empty()
-                : find(RunKind.APPLY, context.uid(), facts.round(context.change()));
-        facts.apply = job.filter(j -> j.ended().isEmpty() && j.unstarted().isEmpty())
-                .<ApplyRun>map(j -> new ApplyRun.Started(j.podUid().orElse(""), Optional.empty()))
-                .orElseGet(ApplyRun.NotStarted::new);
-        facts.said = job.flatMap(reports::whyNotApplied);
-        facts.cleaned = job.isEmpty()
-                && ChangeRefs.branches(context, operator).isEmpty()
-                && context.refs().below(context.tagPrefix()).isEmpty();
-        facts.split = splits.apply(context, Optional.empty());
-        facts.group = new LazyFact<>(() -> ChangeGroup.flowOf(context, changes));
-        return facts.withoutRound(context.change(), successions);
     }
 
     private ControllerObservation living(ChangeContext context, FlowPhase stage) {
@@ -267,13 +242,6 @@ final class ControllerObserver {
     private static boolean isMergedInGit(ChangeContext context) {
         BranchStatus branch = context.change().getStatus().branch;
         return branch != null && !context.baseHead().equals(branch.base) && OnBase.holds(context, branch.changeCommit);
-    }
-
-    private static boolean onBase(ChangeContext context, ChangeStatus status) {
-        return status.plan != null
-                && status.branch != null
-                && status.branch.changeCommit != null
-                && OnBase.holds(context, status.branch.changeCommit);
     }
 
     private Run render(ChangeContext context, int round, boolean rendered) {

@@ -1,0 +1,194 @@
+package dev.holdpoint.attestor;
+
+import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.core.approval.Ballot;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.BallotView;
+import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.LazyFact;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.Run;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.round.EarlierRounds;
+import dev.holdpoint.reconcile.round.RoundJudge;
+import dev.holdpoint.reconcile.runs.RunRoles;
+import dev.holdpoint.reconcile.state.HeldElsewhere;
+import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RoundSources;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Derives a round's review again and counts its approvals, for {@link AttestObserver}. */
+final class BallotObserver {
+
+    private final Ports ports;
+    private final AttestorDependencies parts;
+    private final ReviewReader reviews;
+    private final Changes changes;
+    private final HeldElsewhere elsewhere;
+    private final EarlierRounds earlier;
+
+    BallotObserver(Ports ports, AttestorDependencies parts, ReviewReader reviews, Changes changes) {
+        this.ports = ports;
+        this.parts = parts;
+        this.reviews = reviews;
+        this.changes = changes;
+        this.elsewhere = new HeldElsewhere(ports.stateStore(), ports.rounds());
+        this.earlier = new EarlierRounds(
+                ports.rounds(),
+                round -> ports.plans()
+                        .find(round.subject().uid(), round.round())
+                        .map(plan -> () -> ports.plans().bytes(plan)));
+    }
+
+    AttestorObservation attested(ChangeContext context, AttestFacts facts, Optional<InfrastructurePlan> plan) {
+        Optional<ChangeBranch.Standing> standing = parts.branches().of(context).standing();
+        if (plan.isEmpty() || standing.isEmpty()) {
+            if (plan.isEmpty()) {
+                facts.basis = Basis.changed("the plan of this round is gone");
+            }
+            facts.derived = new PreviewCheck.Gone();
+            return new AttestorObservation(
+                    facts.snapshot(),
+                    context.change(),
+                    Optional.of(context),
+                    standing,
+                    plan,
+                    Optional.empty(),
+                    Optional.empty());
+        }
+        facts.basis = basis(context, plan.get());
+        if (facts.basis.stale().isEmpty()) {
+            facts.basis = parts.rounds().upstreams(context, plan.get());
+        }
+        Optional<RoundSources> sources = parts.rounds().sources(context, standing.get(), plan.get());
+        facts.render = sources.<Run>map(s -> new Run.Delivered())
+                .orElseGet(() -> parts.reports()
+                        .undelivered(
+                                ports.runs().find(RunKind.RENDER, RunRoles.ATTESTOR, context.uid(), facts.round),
+                                RunKind.RENDER,
+                                context.settings().digest(),
+                                ports.clock().instant()));
+        Optional<Preview> preview = sources.map(s -> parts.rounds().preview(s));
+        Optional<RoundJudge.Counted> votes = Optional.empty();
+        if (preview.isPresent()) {
+            facts.derived = parts.judge().compare(context, standing.get(), plan.get(), preview.get());
+            Instant now = context.history().timeOfNext(ports.clock().instant());
+            Function<ReviewReader.Reading, RoundJudge.Counted> counting = it -> parts.judge()
+                    .count(context, standing.get(), sources.get(), preview.get(), it.reviews(), earlier, now);
+            Optional<RoundJudge.Counted> idle =
+                    reviews.remembered(context, plan.get()).map(counting).filter(it -> decidesNothing(context, it));
+            Optional<ReviewReader.Reading> reading =
+                    idle.isPresent() ? Optional.empty() : Optional.of(reviews.now(context, plan.get()));
+            RoundJudge.Counted count = idle.or(() -> reading.map(counting)).orElseThrow();
+            facts.unrecorded = count.unrecorded(context.history().recorded(context.uid(), facts.round))
+                    .size();
+            int required = preview.get().derived().quorum().required();
+            facts.ballot = count.votes()
+                    .cover()
+                    .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
+                    .orElseGet(() -> view(count.votes().ballot(), required));
+            facts.heldBack = isGiven(facts.ballot) ? heldBack(context, preview.get()) : Optional.empty();
+            facts.groupHold =
+                    new LazyFact<>(() -> ChangeGroup.flowOf(context, changes).beforeOrder(context.stack()));
+            if (facts.unrecorded == 0
+                    && facts.derived instanceof PreviewCheck.Same
+                    && !(facts.ballot instanceof BallotView.Denied)) {
+                reading.ifPresent(ReviewReader.Reading::demandComplete);
+            }
+            if (facts.derived instanceof PreviewCheck.Same
+                    && facts.basis.stale().isEmpty()) {
+                earlier.remember(count.poll());
+            }
+            votes = Optional.of(count);
+        }
+        return new AttestorObservation(
+                facts.snapshot(), context.change(), Optional.of(context), standing, plan, preview, votes);
+    }
+
+    Optional<RoundJudge.Counted> late(ChangeContext context, InfrastructurePlan plan, AttestFacts facts) {
+        boolean release = isRelease(facts);
+        ReviewReader.Reading reading = release ? reviews.now(context, plan) : reviews.ifUpdated(context, plan);
+        Optional<RoundJudge.Counted> late = facts.order
+                .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order)))
+                .map(approved -> parts.judge()
+                        .late(
+                                context,
+                                approved,
+                                reading.reviews(),
+                                earlier,
+                                context.history().timeOfNext(ports.clock().instant())));
+        facts.unrecorded = late.map(
+                        counted -> counted.unrecorded(context.history().recorded(context.uid(), facts.round))
+                                .size())
+                .orElse(0);
+        if (release && facts.unrecorded == 0) {
+            reading.demandComplete();
+            // The apply pod may read no other stack's state, so this is the last comparison.
+            parts.rounds().upstreams(context, plan).stale().ifPresent(why -> {
+                throw new Stalled("the apply pod is not released: " + why);
+            });
+        }
+        return late;
+    }
+
+    /** Whether this reconcile may name the apply pod in the ledger, which lets it take the lock. */
+    private static boolean isRelease(AttestFacts facts) {
+        return facts.intent.isEmpty()
+                && (facts.apply instanceof ApplyRun.Starting starting
+                        ? !starting.podUid().isEmpty()
+                        : facts.apply instanceof ApplyRun.Started || facts.apply instanceof ApplyRun.Idle);
+    }
+
+    private static boolean decidesNothing(ChangeContext context, RoundJudge.Counted count) {
+        return !(count.votes().ballot() instanceof Ballot.Granted)
+                && count.votes().cover().isEmpty()
+                && count.unrecorded(context.history()
+                                .recorded(context.uid(), count.poll().template().round()))
+                        .isEmpty();
+    }
+
+    private static boolean isGiven(BallotView ballot) {
+        return ballot instanceof BallotView.Granted || ballot instanceof BallotView.Covered;
+    }
+
+    /** The controller refused what another stack had when it was planned; this is about what one took since. */
+    private Optional<String> heldBack(ChangeContext context, Preview preview) {
+        return elsewhere.of(context, preview).stream().findFirst().map(Objection::toString);
+    }
+
+    /** The votes name a ledger head; what was fetched must contain it, or somebody shows an older ledger. */
+    private static Basis basis(ChangeContext context, InfrastructurePlan plan) {
+        String named = plan.getSpec().ledger;
+        boolean known = named == null
+                || Sha256.tryParse(named).filter(context.history()::contains).isPresent();
+        return known
+                ? new StateView(context.state()).basis(plan, context.settings())
+                : Basis.changed("the ledger does not contain the head that the plan was made at");
+    }
+
+    private static BallotView view(Ballot ballot, int required) {
+        return switch (ballot) {
+            case Ballot.Pending pending ->
+                new BallotView.Pending(pending.approvers().size(), required);
+            case Ballot.Denied denied ->
+                new BallotView.Denied(
+                        String.join(", ", new TreeSet<>(denied.by())),
+                        String.join(", ", new TreeSet<>(denied.overruledBy())));
+            case Ballot.Granted granted ->
+                new BallotView.Granted(granted.votes().size());
+        };
+    }
+}
