@@ -46,6 +46,7 @@ class BadSettingsTest {
         InfrastructureStack | engine: {name: Terraform} | any other engine needs version
         InfrastructureStack | engine: {name: Terraform, version: 1.9.8, upgrades: Allow, sha256: DIGEST} | sha256 pins one release
         InfrastructureStack | moduleDownloads: {hosts: [git.example]} | moduleDownloads needs capabilities
+        InfrastructureStack | observe: {backend: s3, config: [{name: bucket, value: a}]} | observe needs capabilities
         InfrastructureStack | stage: Production, disposable: {until: '2027-01-01'} | production is never disposable
         InfrastructureStack | stage: Development, disposable: {until: '2027-02-31'} | a stack is disposable until a day
         """.replace("STANDING", "{name: a, types: [x_y], effects: [Create], UNTIL}")

@@ -54,8 +54,8 @@ class MovedBaseTest {
 
     private static void isNewRound(SourceStatus source) {
         assertThat(source)
-                .isEqualTo(
-                        new SourceStatus.Moved("the base branch changed files of the stack since the change was made"));
+                .isEqualTo(new SourceStatus.Moved(
+                        "the base branch changed files of the stack since the change was made", true));
     }
 
     @Test
