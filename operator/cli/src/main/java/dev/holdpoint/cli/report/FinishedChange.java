@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A change whose end is in the ledger. An end of an earlier release has no summary, so its other entries stand in where they can.
+ * A change whose end is in the ledger. Earlier releases wrote no summary, so those facts come from its other entries.
  *
  * @param entries all of this change, oldest first
  */
