@@ -172,7 +172,9 @@ public record ChangeReport(
         for (ReportedFinding finding : findings) {
             lines.add("  " + finding.severity() + " " + finding.rule()
                     + (finding.address() == null ? "" : " " + finding.address()) + ": " + finding.saw());
-            finding.remedy().forEach(step -> lines.add("    " + step));
+            if (phase != Phase.Applied && phase != Phase.Merged) {
+finding.remedy().forEach(step -> lines.add("    " + step));
+}
         }
         if (!feedback.isEmpty()) {
             lines.add("Feedback, quoted from the pull request"
