@@ -255,7 +255,9 @@ final class CutoverCommandTest {
         Cli blocked = expect(
                 Exit.STALLED, shop.cutover("", Shop.STACK), "operator account: the account cannot merge into main");
 
-        shop.audit = audited(3);
+        assertThat(blocked.output()).doesNotContain("exists only in this cluster");
+
+shop.audit = audited(3);
         shop.checkRun = StackCheck.failed("cloud: AWS denies the plan's token", "correct the trust policy");
         expect(
                 Exit.STALLED,
