@@ -7,6 +7,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.follow.ChangeReport;
 import dev.holdpoint.cli.follow.ChangeStanding;
+import dev.holdpoint.e2e.forge.HostedRepository.Protection;
 import dev.holdpoint.e2e.runner.TeamBackend;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
 import dev.holdpoint.reconcile.Phases;
@@ -31,7 +32,11 @@ class GitHubObservedStacksTest extends OnSeveralStacks {
     }
 
     private void observe(List<String> names) throws IOException {
-        install(false, settings -> {});
+observe(names, settings -> {});
+}
+
+private void observe(List<String> names, Consumer<HasMetadata> adjust) throws IOException {
+install(false, adjust);
         for (String name : names) {
             InfrastructureStack stack =
                     shop.world.ports().settings().stack(name).orElseThrow();
@@ -93,6 +98,21 @@ class GitHubObservedStacksTest extends OnSeveralStacks {
         open(BRANCH, module("sales", "10.0.0.0/24"));
         awaitReviews(BRANCH, 1, List.of("app"));
         assertThat(phases(1)).containsOnlyKeys("app");
-        assertThat(status()).contains(State.PENDING);
-    }
+assertThat(status()).contains(State.PENDING);
+}
+
+@Test
+void edits_of_an_observing_stack_do_not_keep_an_applied_pull_request_from_being_merged() throws Exception {
+observe(List.of("dns", "network"), ForgeShop::asTeam);
+hosted.protect(new Protection(List.of(), 0, false, false, false));
+cloneAs("dora").commit("app/more.tf", "resource \"terraform_data\" \"more\" {}\n").commit("dns/more.tf", "resource \"terraform_data\" \"more\" {}\n").push(BRANCH);
+number = hosted.open("dora", BRANCH, "More", "");
+awaitReviews(BRANCH, 1, List.of("app"));
+
+approve("carl");
+
+awaitComment("Merge it now");
+assertThat(status()).contains(State.SUCCESS);
+assertThat(stacks.applies).hasSize(1);
+}
 }

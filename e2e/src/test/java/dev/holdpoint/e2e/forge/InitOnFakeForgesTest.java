@@ -155,6 +155,9 @@ class InitOnFakeForgesTest {
             assertThat(AwsApplyRoles.enable(pc.folder, "web")).containsExactly(roles.getParent());
             assertThat(Files.readString(roles)).contains("toset([\"plan\", \"apply\"])", "\n    apply = ");
             assertThat(AwsApplyRoles.enable(pc.folder, "web")).isEmpty();
+
+pc.environment.put("HOLDPOINT_TOKEN", gitlab.token("ada"));
+assertThat(init(gitlab, "--approver", "ada", "--observe").output()).contains("own account opens get no review");
         }
     }
 

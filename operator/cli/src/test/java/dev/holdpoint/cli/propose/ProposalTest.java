@@ -168,7 +168,18 @@ class ProposalTest {
     }
 
     @Test
-    void edits_that_no_stack_uses_are_named() throws IOException {
+void a_shared_module_goes_to_a_stack_that_enforces_before_one_that_observes() throws IOException {
+InfrastructureStack observing = stack("prod");
+observing.getSpec().observe = new ObserveSpec();
+write("modules/app/main.tf", "# edited\n");
+
+InfrastructureStack chosen = StackChoice.of(List.of(observing, stack("staging")), root, Set.of("modules/app/main.tf"));
+
+assertThat(chosen.getMetadata().getName()).isEqualTo("staging");
+}
+
+@Test
+void edits_that_no_stack_uses_are_named() throws IOException {
         write("README.md", "edited\n");
 
         assertThatThrownBy(this::chosen).hasMessageContaining("README.md");
