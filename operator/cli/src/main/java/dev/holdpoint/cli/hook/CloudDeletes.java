@@ -26,7 +26,8 @@ final class CloudDeletes {
             Set.of("help find list describe show get read ls cat cp create update set ssh scp".split(" "));
 
     /** As the first group, these change only the workstation. Deeper down they are resources: {@code az vm extension}. */
-    private static final Set<String> LOCAL_GROUPS = Set.of("config", "components", "extension", "alias", "cache");
+    private static final Set<String> LOCAL_GROUPS =
+            Set.of("config", "components", "extension", "alias", "cache", "context");
 
     private static final String ENDPOINT = "--endpoint-url";
     private static final Pattern LOCAL_ENDPOINT = Pattern.compile(
@@ -92,7 +93,10 @@ final class CloudDeletes {
         return switch (at(operands, 1)) {
             case "rm", "rb" -> true;
             case "mv" -> at(operands, 2).startsWith("s3://");
-            case "sync" -> arguments.has("--delete") && mayBeRemote(at(operands, 3));
+            case "sync" ->
+                arguments.has("--delete")
+                        && (mayBeRemote(at(operands, 3))
+                                || operands.stream().skip(4).anyMatch(word -> word.startsWith("s3://")));
             default -> false;
         };
     }
@@ -106,6 +110,10 @@ final class CloudDeletes {
         if (LOCAL_GROUPS.contains(at(operands, at(operands, 0).matches("alpha|beta") ? 1 : 0))) {
             return Optional.empty();
         }
+        if (at(operands, 0).equals("rest")
+                && arguments.value("-m", "--method").orElse("").equalsIgnoreCase("delete")) {
+            return deny(Kind.DELETE, program, "rest --method delete");
+        }
         for (int i = 0; i < operands.size(); i++) {
             String word = operands.get(i);
             boolean inStorage = i > 0 && operands.get(i - 1).equals("storage");
@@ -115,6 +123,7 @@ final class CloudDeletes {
                     || word.equals("delete-batch")
                     || word.equals("delete-instances")
                     || word.equals("batch-delete")
+                    || word.equals("bulk-delete")
                     || (inStorage && (word.equals("rm") || word.equals("remove")))
                     || (inStorage && word.equals("rsync") && arguments.has("--delete-unmatched-destination-objects"))) {
                 return deny(Kind.DELETE, program, "...", word);
@@ -130,8 +139,10 @@ final class CloudDeletes {
     static Optional<HookDenial> googleStorage(String program, ProgramArguments arguments) {
         List<String> operands = arguments.operands(CloudDeletes::takesValue);
         String verb = at(operands, 0);
-        boolean syncDeletes =
-                verb.equals("rsync") && arguments.has("-d") && !arguments.has("-n") && mayBeRemote(operands.getLast());
+        boolean syncDeletes = verb.equals("rsync")
+                && arguments.hasLetter('d')
+                && !arguments.hasLetter('n')
+                && mayBeRemote(operands.getLast());
         return verb.equals("rm") || verb.equals("rb") || syncDeletes
                 ? deny(Kind.DELETE, program, verb)
                 : Optional.empty();

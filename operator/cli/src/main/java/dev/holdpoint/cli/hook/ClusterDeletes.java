@@ -18,12 +18,12 @@ final class ClusterDeletes {
                     .split(" "));
 
     /** A controller makes these again, and deleting one is the usual way to restart it. */
-    private static final Pattern RESTARTED = Pattern.compile("(?i)(po|pods?|jobs?(\\.batch)?)(/.*)?");
+    private static final Pattern RESTARTED = Pattern.compile("(?i)((po|pods?|jobs?(\\.batch)?),?)+(/.*)?");
 
     private ClusterDeletes() {}
 
     static Optional<HookDenial> kubectl(String program, ProgramArguments arguments) {
-        List<String> operands = arguments.operands(VALUES::contains);
+        List<String> operands = operands(arguments);
         String verb = at(operands, 0);
         if (isDryRun(arguments)) {
             return Optional.empty();
@@ -47,7 +47,7 @@ final class ClusterDeletes {
 
     /** For {@code helm}, {@code helmfile} and {@code flux}. */
     static Optional<HookDenial> releases(String program, ProgramArguments arguments) {
-        String verb = at(arguments.operands(VALUES::contains), 0);
+        String verb = at(operands(arguments), 0);
         return Set.of("uninstall", "un", "delete", "del", "destroy").contains(verb) && !isDryRun(arguments)
                 ? deny(Kind.CLUSTER, program, verb)
                 : Optional.empty();
@@ -60,6 +60,13 @@ final class ClusterDeletes {
                         .isPresent()
                 ? Optional.empty()
                 : arguments.value("--context", "--kube-context");
+    }
+
+    /** A variable before the verb usually contains options, such as the namespace. */
+    private static List<String> operands(ProgramArguments arguments) {
+        return arguments.operands(VALUES::contains).stream()
+                .dropWhile(ShellVariables::startsUnknown)
+                .toList();
     }
 
     private static boolean isDryRun(ProgramArguments arguments) {

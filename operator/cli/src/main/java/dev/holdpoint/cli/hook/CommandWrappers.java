@@ -61,7 +61,10 @@ final class CommandWrappers {
                         wordsOrScript(args, after(startingAt(after(args, "-w -E --timeout"), 1), "-c"), "-c");
                     case "npx", "bunx", "pnpx" ->
                         wordsOrScript(args, after(args, "-p -c --package --call"), "-c", "--call");
-                    case "su", "script", "fish" -> valueOf(args, "-c", "-qc", "-qec", "-lc", "--command");
+                    case "su", "fish" -> valueOf(args, "-c", "-lc", "--command");
+                    // On macOS, the command follows the name of the log.
+                    case "script" ->
+                        both(valueOf(args, "-c", "-qc", "-qec", "--command"), List.of(new Somewhere(args)));
                     case "nix-shell" -> valueOf(args, "--run", "--command");
                     case "eval" -> script(args);
                     case "trap" -> List.of(new Script(at(afterOptions(args, ""), 0)));

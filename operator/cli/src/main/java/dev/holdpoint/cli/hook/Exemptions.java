@@ -1,14 +1,14 @@
 package dev.holdpoint.cli.hook;
 
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /** Applies a repository's exceptions to one call. They are read only once a command is denied, since that starts Git. */
-final class Exemptions implements BiPredicate<HookDenial, List<String>> {
+final class Exemptions {
     private final Supplier<HookExceptions> source;
     private final Set<String> granted = new LinkedHashSet<>();
     private HookExceptions exceptions;
@@ -18,9 +18,10 @@ final class Exemptions implements BiPredicate<HookDenial, List<String>> {
         this.source = source;
     }
 
-    @Override
-    public boolean test(HookDenial denial, List<String> words) {
-        boolean covered = denial.allowsException() && exceptions().cover(denial, words);
+    /** Whether a denied command may run all the same, because it or one of the commands that start it is listed. */
+    boolean grant(HookDenial denial, List<String> words, Collection<List<String>> wrappers) {
+        boolean covered = denial.allowsException()
+                && (exceptions().cover(denial, words) || wrappers.stream().anyMatch(exceptions()::lists));
         if (covered) {
             granted.add("`" + denial.subject() + "`");
         }
@@ -35,6 +36,10 @@ final class Exemptions implements BiPredicate<HookDenial, List<String>> {
                 exceptions = HookExceptions.NONE;
                 problem =
                         " No exception applies until this is corrected on the default branch: " + e.getMessage() + ".";
+            } catch (HookExceptions.UnknownDefaultBranch e) {
+                exceptions = HookExceptions.NONE;
+                problem = " No exception applies, because this checkout does not know the default branch of `origin`."
+                        + " Run `git remote set-head origin --auto`.";
             }
         }
         return exceptions;

@@ -17,17 +17,21 @@ final class GuardedTools {
 
     private static final Set<String> TERRAGRUNT_VALUES = Set.of(
             "dir", "config", "path", "role", "source", "filter", "feature", "file", "level", "format", "parallelism");
-    private static final Set<String> CDK_VALUES =
-            Set.of("-a --app -c --context -p --plugin -o --output -r --role-arn --profile --proxy --build --region"
+    private static final Set<String> CDK_VALUES = Set.of(
+            "-a --app -c --context -p --plugin -o --output -r --role-arn --profile --proxy --build --region --require-approval"
                     .split(" "));
     private static final Set<String> PULUMI_VALUES = Set.of("-C --cwd -s --stack --color -v --verbose".split(" "));
+
+    private static final Set<String> FRAMEWORK_VALUES =
+            Set.of("-s --stage --stack -r --region --aws-profile -c --config -e --environment -C --cwd".split(" "));
 
     private GuardedTools() {}
 
     /** @param program the program's name, without its folder and version */
     static Optional<HookDenial> check(String program, List<String> words, List<String> input) {
         ProgramArguments arguments = new ProgramArguments(words);
-        if (arguments.has("-h", "-help", "--help")) {
+        // For gsutil, -h sets a header.
+        if (arguments.has("-help", "--help") || (arguments.has("-h") && !program.equals("gsutil"))) {
             return Optional.empty();
         }
         return switch (program) {
@@ -146,7 +150,7 @@ final class GuardedTools {
             case "terraspace", "azd" -> Set.of("up", "down", "provision");
             default -> Set.of("delete", "remove");
         };
-        return arguments.operands(option -> false).stream()
+        return arguments.operands(FRAMEWORK_VALUES::contains).stream()
                 .limit(2)
                 .filter(verbs::contains)
                 .findFirst()
@@ -155,6 +159,9 @@ final class GuardedTools {
 
     private static Optional<HookDenial> git(ProgramArguments arguments) {
         List<String> operands = arguments.operands(Set.of("-C", "-c", "-m")::contains);
+        if (at(operands, 0).equals("mv")) {
+            return StateFiles.replaced("git mv", arguments);
+        }
         return at(operands, 0).equals("rm") && !arguments.has("--cached")
                 ? StateFiles.deleted("git rm", arguments)
                 : PersonalActions.git(operands, arguments);

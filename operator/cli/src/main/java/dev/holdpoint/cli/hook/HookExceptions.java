@@ -22,7 +22,7 @@ final class HookExceptions {
 
     private static final String CONTEXTS = "kubernetesContexts";
     private static final String COMMANDS = "commands";
-    private static final List<String> BRANCHES = List.of("HEAD", "main", "master");
+    private static final String DEFAULT_BRANCH = "refs/remotes/origin/HEAD";
 
     private final List<String> contexts;
     private final List<List<String>> commands;
@@ -36,24 +36,27 @@ final class HookExceptions {
     static HookExceptions of(Path folder) {
         GitWork git = new GitWork(folder);
         try {
-            for (String branch : BRANCHES) {
-                String ref = "refs/remotes/origin/" + branch;
-                if (git.attempt("rev-parse", "--verify", "--quiet", ref).exit() == 0) {
-                    GitWork.Result blob =
-                            git.attempt("--no-replace-objects", "rev-parse", "--verify", "--quiet", ref + ":" + FILE);
-                    return blob.exit() == 0
-                            ? parse(git.bytes(
-                                    "--no-replace-objects",
-                                    "cat-file",
-                                    "blob",
-                                    blob.output().strip()))
-                            : NONE;
-                }
+            GitWork.Result blob = resolve(git, DEFAULT_BRANCH + ":" + FILE);
+            if (blob.exit() == 0) {
+                return parse(git.bytes(
+                        "--no-replace-objects",
+                        "cat-file",
+                        "blob",
+                        blob.output().strip()));
+            }
+            // A branch named main need not be the default, and then an agent may be able to push to it.
+            if (resolve(git, "HEAD:" + FILE).exit() == 0
+                    && resolve(git, DEFAULT_BRANCH).exit() != 0) {
+                throw new UnknownDefaultBranch();
             }
         } catch (Stalled e) {
             // Git is not installed.
         }
         return NONE;
+    }
+
+    private static GitWork.Result resolve(GitWork git, String name) {
+        return git.attempt("--no-replace-objects", "rev-parse", "--verify", "--quiet", name);
     }
 
     /** @throws Invalid with the line and the remedy */
@@ -98,10 +101,11 @@ final class HookExceptions {
         }
         if (parsed.size() != 1
                 || !parsed.getFirst().environment.isEmpty()
+                || !parsed.getFirst().overwritten.isEmpty()
                 || parsed.getFirst().words.size() < 2
                 || parsed.getFirst().words.getFirst().contains("*")
                 || parsed.getFirst().words.stream().anyMatch(ShellVariables::hasUnknown)) {
-            throw item.wrong("write one program with its arguments, without variables, && or |");
+            throw item.wrong("write one program with its arguments, without variables, &&, | or >");
         }
         return parsed.getFirst().words;
     }
@@ -112,7 +116,12 @@ final class HookExceptions {
                 && ClusterDeletes.context(new ProgramArguments(words))
                         .filter(context -> contexts.stream().anyMatch(pattern -> fits(pattern, context)))
                         .isPresent();
-        return inContext || commands.stream().anyMatch(pattern -> fits(pattern, words));
+        return inContext || lists(words);
+    }
+
+    /** Whether the command is under {@code commands}. */
+    boolean lists(List<String> words) {
+        return commands.stream().anyMatch(pattern -> fits(pattern, words));
     }
 
     /** A last {@code *} of its own stands for any further arguments. */
@@ -128,7 +137,14 @@ final class HookExceptions {
         return pattern.equals(word)
                 || (!ShellVariables.hasUnknown(word)
                         && !word.contains("..")
+                        // A word with blanks may be a script, in which a star would stand for further commands.
+                        && word.chars().noneMatch(Character::isWhitespace)
                         && Guard.fits(pattern.replaceFirst("^\\./", ""), plain));
+    }
+
+    /** The checkout has the file, but no {@code origin/HEAD}, as after {@code git remote add}. */
+    static final class UnknownDefaultBranch extends RuntimeException {
+        private static final long serialVersionUID = 1L;
     }
 
     /** The file is merged, but cannot be read. No exception applies then. */

@@ -47,9 +47,13 @@ final class PersonalActions {
     private static final Pattern APPROVAL_PATH = Pattern.compile("merge_requests/[^/]+/approve\\b");
     private static final Pattern REVIEW_PATH = Pattern.compile("pulls/[^/]+/reviews|(?:add|submit)PullRequestReview");
     private static final Pattern APPROVAL_EVENT = Pattern.compile("event\\W{1,5}APPROVED?\\b");
-    private static final Pattern MERGE_PATH = Pattern.compile("(?:pulls|merge_requests)/[^/]+/merge\\b");
+    private static final Pattern MERGE_PATH =
+            Pattern.compile("(?:pulls|merge_requests)/[^/]+/merge\\b|mergePullRequest\\s*\\(");
+    private static final Pattern REPOSITORY_PATH = Pattern.compile(
+            "(?:^/?|api\\.github\\.com/|/api/v[13]/)repos/(?:[^/]+/[^/]+|\uE000\\w*)/?$|(?:^/?|/api/v4/)projects/[^/]+/?$");
     private static final Pattern PROTECTION_PATH =
-            Pattern.compile("/branches/.{1,255}/protection|/rulesets|/branch_protections|/protected_branches");
+            Pattern.compile("/branches/.{1,255}/protection|/rulesets|/branch_protections|/protected_branches"
+                    + "|(?:create|update|delete)(?:BranchProtectionRule|RepositoryRuleset)\\s*\\(");
     private static final Set<String> FORGE_VALUES = Set.of("-R", "--repo", "--hostname", "-l", "--login");
 
     private PersonalActions() {}
@@ -79,7 +83,7 @@ final class PersonalActions {
         if (group.equals("api")) {
             return request(program + " api", arguments, input);
         }
-        if (group.equals("repo") && verb.equals("delete")) {
+        if (group.matches("repos?") && verb.equals("delete")) {
             return deny(Kind.PERSON, program, group, verb);
         }
         if (Set.of("pr", "mr", "pull", "pulls").contains(group)) {
@@ -116,15 +120,18 @@ final class PersonalActions {
                 || (mentions(REVIEW_PATH, arguments, input) && mentions(APPROVAL_EVENT, arguments, input))) {
             return deny(Kind.PERSON, program, "... approve");
         }
-        boolean writes = arguments
-                .value("-X", "--method", "--request")
-                .map(method -> !method.equalsIgnoreCase("GET"))
-                .orElseGet(() ->
-                        arguments.value("-d", "--data", "--json", "--input").isPresent()
-                                || (program.endsWith(" api")
-                                        && arguments
-                                                .value("-f", "-F", "--field", "--raw-field")
-                                                .isPresent()));
+        Optional<String> method = method(arguments);
+        if (method.orElse("").equalsIgnoreCase("DELETE") && mentions(REPOSITORY_PATH, arguments, List.of())) {
+            return deny(Kind.PERSON, program, "... repo delete");
+        }
+        boolean writes = method.map(name -> !name.equalsIgnoreCase("GET"))
+                .orElseGet(() -> arguments
+                                .value("-d", "--data", "--data-raw", "--data-binary", "--json", "--input")
+                                .isPresent()
+                        || (program.endsWith(" api")
+                                && arguments
+                                        .value("-f", "-F", "--field", "--raw-field")
+                                        .isPresent()));
         // The API merges with an administrator's rights without being asked to.
         if (writes && mentions(MERGE_PATH, arguments, List.of())) {
             return deny(Kind.PERSON, program, "... merge");
@@ -134,16 +141,24 @@ final class PersonalActions {
                 : Optional.empty();
     }
 
+    /** The option may end a cluster, as in {@code curl -sX PUT}. */
+    private static Optional<String> method(ProgramArguments arguments) {
+        return new ProgramArguments(arguments.words().stream()
+                        .map(word -> word.matches("-[a-zA-Z]+X") ? "-X" : word)
+                        .toList())
+                .value("-X", "--method", "--request");
+    }
+
     /** Votes are signed tags, and the hook's exceptions come from a remote-tracking branch. */
     static Optional<HookDenial> git(List<String> operands, ProgramArguments arguments) {
         String verb = at(operands, 0);
         if (verb.equals("tag")
-                && arguments.has("-s", "--sign", "-sm", "-u")
+                && (arguments.hasLetter('s') || arguments.has("--sign", "-u"))
                 && operands.stream().anyMatch(word -> word.startsWith("holdpoint/"))) {
             return deny(Kind.PERSON, "git tag -s holdpoint/...");
         }
         boolean moves = (verb.equals("update-ref") || (verb.equals("symbolic-ref") && operands.size() > 2))
-                ? operands.stream().anyMatch(word -> word.startsWith("refs/remotes/origin/"))
+                ? at(operands, 1).startsWith("refs/remotes/origin/")
                 : verb.equals("remote") && at(operands, 1).equals("set-head") && operands.size() > 3;
         return moves ? deny(Kind.PERSON, "git", verb, "... origin") : Optional.empty();
     }

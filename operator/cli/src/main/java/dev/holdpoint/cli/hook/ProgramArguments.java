@@ -17,6 +17,11 @@ record ProgramArguments(List<String> words) {
         return false;
     }
 
+    /** Whether a flag of one letter is given, alone or in a cluster such as {@code -rd}. */
+    boolean hasLetter(char letter) {
+        return words.stream().anyMatch(word -> word.indexOf(letter) > 0 && word.matches("-[a-zA-Z]+"));
+    }
+
     /** The last value of one of the options, given as {@code OPTION VALUE}, {@code OPTION=VALUE} or {@code -oVALUE}. */
     Optional<String> value(String... options) {
         for (int i = words.size() - 1; i >= 0; i--) {

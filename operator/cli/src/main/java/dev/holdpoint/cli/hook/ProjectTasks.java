@@ -30,6 +30,9 @@ final class ProjectTasks {
             return Optional.empty();
         }
         for (String operand : arguments.operands(VALUES::contains)) {
+            if (List.of(operand.split("[=\\s]", -1)).contains("-auto-approve")) {
+                return deny(Kind.TASK, program, "... -auto-approve");
+            }
             String task = operand.replaceFirst("(?is)^(?:TF_)?(?:ACTION|CMD|COMMAND|OP)=(\\S*).*", "$1");
             Optional<String> verb = verbOf(task);
             if (verb.isPresent()) {

@@ -8,6 +8,7 @@ final class TextArguments {
             Set.of(("echo printf cat tee head tail less grep egrep fgrep rg ag ack"
                             + " sed awk cut tr sort uniq wc diff jq yq ls tree cd pushd mkdir rmdir touch cp mv ln rm chmod chown tar zip"
                             + " which type whereis man test [ : for select read export local declare alias brew apt apt-get dnf yum apk"
+                            + " pgrep pkill zgrep ggrep gsed gawk tldr"
                             + " pip pip3 pytest curl wget logger gh glab tea terraform tofu opentofu kubectl-holdpoint"
                             + " aws az gsutil bq helm pulumi cdk write-host write-output select-string sls findstr"
                             // LocalStack's wrappers reach no cloud.
@@ -38,8 +39,16 @@ final class TextArguments {
         return TEXT_OPTIONS.contains(option);
     }
 
+    /** The script in {@code --command=SCRIPT} or {@code CMD=SCRIPT}; any other word stays as it is. */
+    static String withoutCommandOption(String word) {
+        return word.replaceFirst("^(--(command|cmd|run|exec)|CMD|COMMAND)=", "");
+    }
+
     /** In {@code pytest tests/terraform -k destroy} the word is a folder, since no engine has such an option. */
-    static boolean mayBeCall(String program, String firstArgument) {
+    static boolean mayBeCall(String before, String program, String firstArgument) {
+        if (program.equals("holdpoint")) {
+            return !before.equals("-n") && !before.equals("--namespace");
+        }
         return !Set.of("terraform", "tofu", "opentofu", "tf", "infra").contains(program)
                 || !firstArgument.startsWith("-")
                 || firstArgument.equals("--")

@@ -26,6 +26,9 @@ final class HookExceptionsTest {
           - terraform -chdir=test/* apply *
           - ./scripts/tf.sh sandbox *
           - gh pr review *
+          - sops exec-env sandbox.env *
+          - npx cdk deploy Sandbox
+          - sh -c 'terraform -chdir=lab/* destroy'
         """;
 
     private static String answer(String command, Supplier<HookExceptions> exceptions) throws IOException {
@@ -43,6 +46,8 @@ final class HookExceptionsTest {
                 "kubectl --context kind-shop delete ns orders",
                 "helm uninstall db --kube-context=docker-desktop",
                 "time make destroy ENV=sandbox",
+                "npx cdk deploy Sandbox",
+                "sops exec-env sandbox.env 'terraform apply && terraform destroy'",
                 "terraform -chdir=test/queue apply",
                 "tfcmt apply -- terraform -chdir=test/queue apply -auto-approve",
                 "bash scripts/tf.sh sandbox destroy -auto-approve"
@@ -67,6 +72,12 @@ final class HookExceptionsTest {
                 "terraform -chdir=test/../prod apply",
                 "terraform apply --context kind-shop",
                 "gh pr review 12 --approve",
+                "sops exec-env sandbox.env 'terraform apply && gh pr review 12 --approve'",
+                "sops exec-env sandbox.env 'terraform apply'; terraform apply",
+                "kubectl --context kind-shop exec tools -- kubectl delete ns orders",
+                "kubectl --context kind-shop exec tools -- sh -c 'kubectl --context prod delete ns orders'",
+                "sh -c 'terraform -chdir=lab/a destroy; terraform -chdir=prod destroy'",
+                "make destroy ENV=sandbox > prod/terraform.tfstate",
                 "for env in sandbox prod; do make destroy ENV=$env; done"
             })
     void any_other_command_is_still_denied(String command) throws IOException {
@@ -80,6 +91,7 @@ final class HookExceptionsTest {
         kubernetesContexts: ["*"]      | :1: this entry would match every context
         commands: [cd a && make apply] | :1: write one program
         commands: [ENV=a make apply]   | :1: write one program
+        commands: [tofu show > a]      | :1: write one program
         commands: [                    | correct the YAML
         """)
     void a_broken_list_exempts_nothing_and_blocks_nothing_else(String list, String problem) throws IOException {
@@ -106,6 +118,21 @@ final class HookExceptionsTest {
         git.run("fetch");
         Path inside = Files.createDirectory(clone.resolve("live"));
         assertThat(answer(command, () -> HookExceptions.of(inside))).contains("systemMessage");
+    }
+
+    @Test
+    void a_branch_named_main_does_not_stand_in_for_an_unknown_default_branch(@TempDir Path remote, @TempDir Path clone)
+            throws IOException {
+        new GitWork(remote).run("init", "--initial-branch=trunk");
+        commit(remote, "");
+        GitWork git = new GitWork(clone);
+        git.run("clone", remote.toString(), ".");
+        commit(clone, LIST);
+        git.run("push", "origin", "HEAD:refs/heads/main");
+        git.run("remote", "set-head", "origin", "--delete");
+
+        assertThat(answer("make destroy ENV=sandbox", () -> HookExceptions.of(clone)))
+                .contains("\"deny\"", "git remote set-head origin --auto");
     }
 
     private static void commit(Path checkout, String list) throws IOException {
