@@ -1,9 +1,9 @@
 package dev.holdpoint.e2e.git;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.holdpoint.e2e.cluster.Authority;
+import dev.holdpoint.e2e.cluster.ClientsCipherOrder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -41,7 +41,7 @@ public final class GitServer implements AutoCloseable {
         this.site = site;
         this.backend = new HttpBackend(site);
         this.server = HttpsServer.create(address, BACKLOG);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls(site)));
+        server.setHttpsConfigurator(new ClientsCipherOrder(tls(site)));
         server.setExecutor(threads);
         server.createContext("/", this::handle);
         server.start();

@@ -1,9 +1,9 @@
 package dev.holdpoint.e2e.registry;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.holdpoint.e2e.cluster.Authority.KeyAndCertificate;
+import dev.holdpoint.e2e.cluster.ClientsCipherOrder;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -27,7 +27,7 @@ public final class RegistryServer implements AutoCloseable {
     public RegistryServer(RegistrySite site, InetSocketAddress address, KeyAndCertificate identity) throws IOException {
         this.root = site.folder().toAbsolutePath().normalize();
         this.server = HttpsServer.create(address, 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(identity.tls()));
+        server.setHttpsConfigurator(new ClientsCipherOrder(identity.tls()));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", this::answer);
         server.start();

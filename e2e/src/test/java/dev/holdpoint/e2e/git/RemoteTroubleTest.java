@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsServer;
 import dev.holdpoint.e2e.cluster.Authority;
+import dev.holdpoint.e2e.cluster.ClientsCipherOrder;
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,6 +128,19 @@ class RemoteTroubleTest {
                 .isInstanceOf(Unavailable.class)
                 .hasMessageContaining(url)
                 .hasMessageNotContaining(PASSWORD);
+    }
+
+    @Test
+    void a_server_that_leaves_the_choice_gets_the_cipher_that_is_fast_without_the_optimizing_compiler() {
+        AtomicReference<String> cipher = new AtomicReference<>();
+        try (Liar liar = new Liar(scene, exchange -> {
+            cipher.set(((HttpsExchange) exchange).getSSLSession().getCipherSuite());
+            exchange.sendResponseHeaders(503, -1);
+        })) {
+            assertThatThrownBy(() -> fetch(remote(liar.url(), Optional.of(scene.pem()), GitRemote.Limits.USUAL)))
+                    .isInstanceOf(Unavailable.class);
+        }
+        assertThat(cipher.get()).contains("CHACHA20");
     }
 
     @Test
@@ -317,7 +332,7 @@ class RemoteTroubleTest {
             } catch (IOException e) {
                 throw new java.io.UncheckedIOException(e);
             }
-            server.setHttpsConfigurator(new HttpsConfigurator(GitServer.tls(scene.site)));
+            server.setHttpsConfigurator(new ClientsCipherOrder(GitServer.tls(scene.site)));
             server.setExecutor(threads);
             server.createContext("/", exchange -> {
                 try (exchange) {

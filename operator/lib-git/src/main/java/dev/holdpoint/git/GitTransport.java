@@ -1,6 +1,7 @@
 package dev.holdpoint.git;
 
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.TlsPreference;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -40,6 +41,8 @@ final class GitTransport implements AutoCloseable {
         this.trust = remote.authority().map(Trust::in);
         if (GitRemote.isSsh(url)) {
             use(credentials.get());
+        } else {
+            TlsPreference.setForUrlConnections();
         }
     }
 

@@ -12,7 +12,16 @@ import javax.net.ssl.TrustManager;
  * uses the processor's AES instructions, and then encrypt four times as fast with ChaCha20. A peer without it still gets AES.
  */
 public final class TlsPreference {
+    private static final String URL_CONNECTIONS = "https.cipherSuites";
+
     private TlsPreference() {}
+
+    /** For every {@code HttpsURLConnection} of this process, unless the user has chosen their cipher suites. */
+    public static void setForUrlConnections() {
+        if (System.getProperty(URL_CONNECTIONS) == null) {
+            System.setProperty(URL_CONNECTIONS, String.join(",", ofClient().getCipherSuites()));
+        }
+    }
 
     public static SSLParameters of(SSLContext context) {
         SSLParameters parameters = context.getDefaultSSLParameters();
