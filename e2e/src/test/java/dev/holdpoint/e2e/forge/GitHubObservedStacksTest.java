@@ -11,9 +11,11 @@ import dev.holdpoint.e2e.forge.HostedRepository.Protection;
 import dev.holdpoint.e2e.runner.TeamBackend;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
 import dev.holdpoint.reconcile.Phases;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,11 +34,11 @@ class GitHubObservedStacksTest extends OnSeveralStacks {
     }
 
     private void observe(List<String> names) throws IOException {
-observe(names, settings -> {});
-}
+        observe(names, settings -> {});
+    }
 
-private void observe(List<String> names, Consumer<HasMetadata> adjust) throws IOException {
-install(false, adjust);
+    private void observe(List<String> names, Consumer<HasMetadata> adjust) throws IOException {
+        install(false, adjust);
         for (String name : names) {
             InfrastructureStack stack =
                     shop.world.ports().settings().stack(name).orElseThrow();
@@ -98,21 +100,24 @@ install(false, adjust);
         open(BRANCH, module("sales", "10.0.0.0/24"));
         awaitReviews(BRANCH, 1, List.of("app"));
         assertThat(phases(1)).containsOnlyKeys("app");
-assertThat(status()).contains(State.PENDING);
-}
+        assertThat(status()).contains(State.PENDING);
+    }
 
-@Test
-void edits_of_an_observing_stack_do_not_keep_an_applied_pull_request_from_being_merged() throws Exception {
-observe(List.of("dns", "network"), ForgeShop::asTeam);
-hosted.protect(new Protection(List.of(), 0, false, false, false));
-cloneAs("dora").commit("app/more.tf", "resource \"terraform_data\" \"more\" {}\n").commit("dns/more.tf", "resource \"terraform_data\" \"more\" {}\n").push(BRANCH);
-number = hosted.open("dora", BRANCH, "More", "");
-awaitReviews(BRANCH, 1, List.of("app"));
+    @Test
+    void edits_of_an_observing_stack_do_not_keep_an_applied_pull_request_from_being_merged() throws Exception {
+        observe(List.of("dns", "network"), ForgeShop::asTeam);
+        hosted.protect(new Protection(List.of(), 0, false, false, false));
+        cloneAs("dora")
+                .commit("app/more.tf", "resource \"terraform_data\" \"more\" {}\n")
+                .commit("dns/more.tf", "resource \"terraform_data\" \"more\" {}\n")
+                .push(BRANCH);
+        number = hosted.open("dora", BRANCH, "More", "");
+        awaitReviews(BRANCH, 1, List.of("app"));
 
-approve("carl");
+        approve("carl");
 
-awaitComment("Merge it now");
-assertThat(status()).contains(State.SUCCESS);
-assertThat(stacks.applies).hasSize(1);
-}
+        awaitComment("Merge it now");
+        assertThat(status()).contains(State.SUCCESS);
+        assertThat(stacks.applies).hasSize(1);
+    }
 }

@@ -156,8 +156,10 @@ class InitOnFakeForgesTest {
             assertThat(Files.readString(roles)).contains("toset([\"plan\", \"apply\"])", "\n    apply = ");
             assertThat(AwsApplyRoles.enable(pc.folder, "web")).isEmpty();
 
-pc.environment.put("HOLDPOINT_TOKEN", gitlab.token("ada"));
-assertThat(init(gitlab, "--approver", "ada", "--observe").output()).contains("own account opens get no review");
+            Files.move(pc.folder.root(), temp.resolve("first"));
+            pc.environment.put("HOLDPOINT_TOKEN", gitlab.token("ada"));
+            assertThat(init(gitlab, "--approver", "ada", "--observe").output())
+                    .contains("own account opens get no review");
         }
     }
 

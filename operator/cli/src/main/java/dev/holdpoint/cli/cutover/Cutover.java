@@ -74,7 +74,7 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
         DoctorReport report =
                 new CutoverChecks(cluster, file, user.engine(), user.clock(), this::say).report(!waivers.checkRun());
         // A failed run is repeated, so the advice waits for the run that passes.
-out.print((report.passes() ? report : report.withoutAdvice()).sections());
+        out.print((report.passes() ? report : report.withoutAdvice()).sections());
         say("");
         if (!report.passes()) {
             say("The stack " + name() + " still observes.");

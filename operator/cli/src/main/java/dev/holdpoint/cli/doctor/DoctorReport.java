@@ -25,11 +25,15 @@ public record DoctorReport(List<Finding> findings, boolean strict) {
     }
 
     /** Leaves out the warnings and todos, if they do not fail. */
-public DoctorReport withoutAdvice() {
-return new DoctorReport(findings.stream().filter(it -> it.remedy().isEmpty() || fails(it)).toList(), strict);
-}
+    public DoctorReport withoutAdvice() {
+        return new DoctorReport(
+                findings.stream()
+                        .filter(it -> it.remedy().isEmpty() || fails(it))
+                        .toList(),
+                strict);
+    }
 
-/** The most urgent section is last, where it stays on the screen. */
+    /** The most urgent section is last, where it stays on the screen. */
     public String sections() {
         String later = lines(it -> it.remedy().isPresent() && !isBroken(it));
         String broken = lines(DoctorReport::isBroken);

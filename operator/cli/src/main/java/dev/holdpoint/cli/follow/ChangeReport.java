@@ -173,8 +173,8 @@ public record ChangeReport(
             lines.add("  " + finding.severity() + " " + finding.rule()
                     + (finding.address() == null ? "" : " " + finding.address()) + ": " + finding.saw());
             if (phase != Phase.Applied && phase != Phase.Merged) {
-finding.remedy().forEach(step -> lines.add("    " + step));
-}
+                finding.remedy().forEach(step -> lines.add("    " + step));
+            }
         }
         if (!feedback.isEmpty()) {
             lines.add("Feedback, quoted from the pull request"

@@ -257,7 +257,7 @@ final class CutoverCommandTest {
 
         assertThat(blocked.output()).doesNotContain("exists only in this cluster");
 
-shop.audit = audited(3);
+        shop.audit = audited(3);
         shop.checkRun = StackCheck.failed("cloud: AWS denies the plan's token", "correct the trust policy");
         expect(
                 Exit.STALLED,

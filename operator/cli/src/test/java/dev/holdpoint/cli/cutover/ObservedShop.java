@@ -216,8 +216,12 @@ final class ObservedShop implements AutoCloseable {
                 session.clock(),
                 session.input());
         words.addAll(List.of("--timeout", "120"));
+        // Only this command's writes start an audit or a reconcile.
+        world.kube.writes();
+        // Not in the common pool: the JDK's HTTP client completes its responses there, and two cores give it one thread.
         CompletableFuture<Cli> command = CompletableFuture.supplyAsync(
-                () -> Cli.run(new CutoverCommand(withEngine), words.toArray(String[]::new)));
+                () -> Cli.run(new CutoverCommand(withEngine), words.toArray(String[]::new)),
+                Thread.ofPlatform()::start);
         while (!command.isDone()) {
             Pause.of(Duration.ofMillis(50));
             List<String> writes = world.kube.writes();

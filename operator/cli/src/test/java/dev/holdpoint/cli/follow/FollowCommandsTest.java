@@ -9,6 +9,7 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FeedbackStatus;
 import dev.holdpoint.api.FileEditSpec;
+import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.MemberStatus;
@@ -283,24 +284,25 @@ final class FollowCommandsTest {
     }
 
     @ParameterizedTest
-@CsvSource({"AwaitingApproval, approvers, true", "Applied, nobody, false"})
-void the_steps_of_a_finding_are_shown_until_the_change_is_applied(Phase phase, String actor, boolean shown) throws IOException {
-InfrastructureChange change = store("one", phase, actor);
-FindingStatus finding = new FindingStatus();
-finding.rule = "state-import";
-finding.severity = "ask";
-finding.saw = "Imports a state.";
-finding.remedy = List.of("Check the lineage.");
-change.getStatus().findings = List.of(finding);
-server.client().resource(change).updateStatus();
+    @CsvSource({"AwaitingApproval, approvers, true", "Applied, nobody, false"})
+    void the_steps_of_a_finding_are_shown_until_the_change_is_applied(Phase phase, String actor, boolean shown)
+            throws IOException {
+        InfrastructureChange change = store("one", phase, actor);
+        FindingStatus finding = new FindingStatus();
+        finding.rule = "state-import";
+        finding.severity = "ask";
+        finding.saw = "Imports a state.";
+        finding.remedy = List.of("Check the lineage.");
+        change.getStatus().findings = List.of(finding);
+        server.client().resource(change).updateStatus();
 
-String said = run(new StatusCommand(), "one").output();
+        String said = run(new StatusCommand(), "one").output();
 
-assertThat(said).contains("ask state-import: Imports a state.");
-assertThat(said.contains("Check the lineage.")).as(said).isEqualTo(shown);
-}
+        assertThat(said).contains("ask state-import: Imports a state.");
+        assertThat(said.contains("Check the lineage.")).as(said).isEqualTo(shown);
+    }
 
-private InfrastructureChange store(String name, Phase phase, String actor) {
+    private InfrastructureChange store(String name, Phase phase, String actor) {
         return store(name, phase, actor, spec -> spec.source.files = List.of(new FileEditSpec()));
     }
 

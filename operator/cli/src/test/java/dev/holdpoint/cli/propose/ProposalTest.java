@@ -7,6 +7,7 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.check.StackCheckout;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -168,18 +170,19 @@ class ProposalTest {
     }
 
     @Test
-void a_shared_module_goes_to_a_stack_that_enforces_before_one_that_observes() throws IOException {
-InfrastructureStack observing = stack("prod");
-observing.getSpec().observe = new ObserveSpec();
-write("modules/app/main.tf", "# edited\n");
+    void a_shared_module_goes_to_a_stack_that_enforces_before_one_that_observes() throws IOException {
+        InfrastructureStack observing = stack("prod");
+        observing.getSpec().observe = new ObserveSpec();
+        write("modules/app/main.tf", "# edited\n");
 
-InfrastructureStack chosen = StackChoice.of(List.of(observing, stack("staging")), root, Set.of("modules/app/main.tf"));
+        InfrastructureStack chosen =
+                StackChoice.of(List.of(observing, stack("staging")), root, Set.of("modules/app/main.tf"));
 
-assertThat(chosen.getMetadata().getName()).isEqualTo("staging");
-}
+        assertThat(chosen.getMetadata().getName()).isEqualTo("staging");
+    }
 
-@Test
-void edits_that_no_stack_uses_are_named() throws IOException {
+    @Test
+    void edits_that_no_stack_uses_are_named() throws IOException {
         write("README.md", "edited\n");
 
         assertThatThrownBy(this::chosen).hasMessageContaining("README.md");
