@@ -143,8 +143,10 @@ class LauncherMachinesTest {
         assertThat(home.resolve("clone/target")).doesNotExist();
     }
 
-    @Test
-    void a_user_of_docker_engine_gets_past_that_check() {
+    @ParameterizedTest
+    @CsvSource({"0", "1000"})
+    void root_and_a_user_of_docker_engine_get_past_that_check(int user) {
+        program(path.resolve("id"), "echo " + user);
         program(path.resolve("docker"), "echo 'Ubuntu 24.04 [name=apparmor]'");
 
         assertThat(run(LINUX, "demo").output())

@@ -218,7 +218,8 @@ final class ObservedShop implements AutoCloseable {
         words.addAll(List.of("--timeout", "120"));
         // Only this command's writes start an audit or a reconcile.
         world.kube.writes();
-        // Not in the common pool: the JDK's HTTP client completes its responses there, and two cores give it one thread.
+        // Not in the common pool: the JDK's HTTP client completes its responses there, and two cores give it one
+        // thread.
         CompletableFuture<Cli> command = CompletableFuture.supplyAsync(
                 () -> Cli.run(new CutoverCommand(withEngine), words.toArray(String[]::new)),
                 Thread.ofPlatform()::start);
