@@ -106,7 +106,7 @@ public final class AttestorWiring {
                 turns,
                 ports.clock());
 
-        this.reconciler = new ChangeReconciler(
+        this.reconciler = ChangeReconciler.following(
                 new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes, versions);
         this.desk = new AttestorRunApi(
                 ports.plans(),

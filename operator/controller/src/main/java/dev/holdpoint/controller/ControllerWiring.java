@@ -125,8 +125,10 @@ public final class ControllerWiring {
 
         this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
 
-        this.pullRequests = new ChangeReconciler(
-                new SkipUnchanged(pullRequestRole, poller, pullRequestRole::version), new Changes(parts.client()));
+        this.pullRequests = ChangeReconciler.following(
+                new SkipUnchanged(pullRequestRole, poller, pullRequestRole::version),
+                new Changes(parts.client()),
+                new SeenVersions(System::nanoTime));
         this.intake = executor -> {
             poller.run();
             pullRequestRole.takeIn(executor);

@@ -1,6 +1,8 @@
 package dev.holdpoint.reconcile;
 
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -19,6 +21,7 @@ import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +53,10 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
     /** More than a round has between two waits. After so many, the changes that wait for a thread have their turn. */
     private static final int MAX_STEPS = 16;
 
+    /** Many changes can arrive at once. Reading those that only queue would take the processors from the first one's plan. */
+    private static final Duration ARRIVAL = Duration.ofSeconds(10);
+
+    private final boolean following;
     private final Role role;
     private final Changes changes;
     private final SimpleInboundEventSource<InfrastructureChange> wakes = new SimpleInboundEventSource<>("wakes");
@@ -67,9 +74,19 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
 
     /** @param versions shared with the role's {@link StatusWriter} */
     public ChangeReconciler(Role role, Changes changes, SeenVersions versions) {
+        this(role, changes, versions, false);
+    }
+
+    private ChangeReconciler(Role role, Changes changes, SeenVersions versions, boolean following) {
+        this.following = following;
         this.versions = versions;
         this.role = role;
         this.changes = changes;
+    }
+
+    /** For a role whose work begins after the operator's. It reads a new change only once that has its turn, or is a few seconds old. */
+    public static ChangeReconciler following(Role role, Changes changes, SeenVersions versions) {
+        return new ChangeReconciler(role, changes, versions, true);
     }
 
     @Override
@@ -133,6 +150,9 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
         if (!wasWoken && !needsReconcile(cached)) {
             return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(RequeueIntervals.OVER);
         }
+        if (following && isNewInLine(cached)) {
+            return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(ARRIVAL);
+        }
         Optional<Duration> waiting = versions.remainingWait(cached).filter(any -> !wasWoken);
         if (waiting.isPresent()) {
             return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(waiting.get());
@@ -150,6 +170,16 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
         } finally {
             running.end(task);
         }
+    }
+
+    private static boolean isNewInLine(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        boolean inLine = status == null
+                || (status.phase == Phase.Pending && status.queue != null && status.queue.position != null);
+        String created = change.getMetadata().getCreationTimestamp();
+        return inLine
+                && created != null
+                && Duration.between(Instant.parse(created), Instant.now()).abs().compareTo(ARRIVAL) < 0;
     }
 
     /** Reads the change, takes its next step, and returns the delay until the one after that. */

@@ -3,7 +3,10 @@ package dev.holdpoint.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.QueueStatus;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -16,6 +19,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever goes wrong in a pass, the change is looked at again, and whoever must act can read so on it. */
 @Tag("slow")
@@ -56,7 +62,15 @@ class ChangeReconcilerTest {
 
     /** When the change is looked at again after a pass that did this. */
     private Optional<Duration> trouble(Runnable reconcile) {
-        Role role = new Role() {
+        return delayOf(new ChangeReconciler(role(reconcile), new Changes(kube.client())));
+    }
+
+    private Optional<Duration> delayOf(ChangeReconciler reconciler) {
+        return reconciler.reconcile(change, null).getScheduleDelay().map(Duration::ofMillis);
+    }
+
+    private Role role(Runnable reconcile) {
+        return new Role() {
             @Override
             public String name() {
                 return "a-role";
@@ -73,10 +87,35 @@ class ChangeReconcilerTest {
                 told.add((administrator ? "administrator: " : "time: ") + why);
             }
         };
-        return new ChangeReconciler(role, new Changes(kube.client()))
-                .reconcile(change, null)
-                .getScheduleDelay()
-                .map(Duration::ofMillis);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, , , false",
+        "0, Pending, 2, false",
+        "0, Pending, , true",
+        "0, Planning, , true",
+        "60, Pending, 2, true",
+        "-60, , , true"
+    })
+    void a_following_role_reads_a_new_change_when_it_has_its_turn_or_after_seconds(
+            int age, Phase phase, Integer position, boolean read) {
+        change.getMetadata()
+                .setCreationTimestamp(Instant.now().minusSeconds(age).toString());
+        if (phase != null) {
+            change.setStatus(new ChangeStatus());
+            change.getStatus().phase = phase;
+            change.getStatus().queue = new QueueStatus();
+            change.getStatus().queue.position = position;
+        }
+        List<String> reads = new ArrayList<>();
+        kube.whenAsked(reads::add);
+
+        Optional<Duration> delay = delayOf(ChangeReconciler.following(
+                role(() -> {}), new Changes(kube.client()), new SeenVersions(System::nanoTime)));
+
+        assertThat(reads).hasSize(read ? 1 : 0);
+        assertThat(delay).hasValue(read ? RequeueIntervals.IDLE : Duration.ofSeconds(10));
     }
 
     private static KubernetesClientException api(int code, String message) {
