@@ -105,10 +105,7 @@ final class HookExceptionsTest {
             throws IOException {
         String command = "make destroy ENV=sandbox";
         assertThat(answer(command, () -> HookExceptions.of(clone))).contains("\"deny\"");
-        new GitWork(remote).run("init", "--initial-branch=trunk");
-        commit(remote, "");
-        GitWork git = new GitWork(clone);
-        git.run("clone", remote.toString(), ".");
+        GitWork git = cloneOfTrunk(remote, clone);
 
         commit(clone, LIST);
         git.run("push", "origin", "HEAD:wider");
@@ -123,16 +120,21 @@ final class HookExceptionsTest {
     @Test
     void a_branch_named_main_does_not_stand_in_for_an_unknown_default_branch(@TempDir Path remote, @TempDir Path clone)
             throws IOException {
-        new GitWork(remote).run("init", "--initial-branch=trunk");
-        commit(remote, "");
-        GitWork git = new GitWork(clone);
-        git.run("clone", remote.toString(), ".");
+        GitWork git = cloneOfTrunk(remote, clone);
         commit(clone, LIST);
         git.run("push", "origin", "HEAD:refs/heads/main");
         git.run("remote", "set-head", "origin", "--delete");
 
         assertThat(answer("make destroy ENV=sandbox", () -> HookExceptions.of(clone)))
                 .contains("\"deny\"", "git remote set-head origin --auto");
+    }
+
+    private static GitWork cloneOfTrunk(Path remote, Path clone) throws IOException {
+        new GitWork(remote).run("init", "--initial-branch=trunk");
+        commit(remote, "");
+        GitWork git = new GitWork(clone);
+        git.run("clone", remote.toString(), ".");
+        return git;
     }
 
     private static void commit(Path checkout, String list) throws IOException {
