@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whoever wrote what was pushed may not approve it; so whoever nobody knows may not write. */
 @Tag("slow")
@@ -63,6 +65,40 @@ class ChangeBranchTest {
 
         assertThat(found.standing().orElseThrow().emails())
                 .containsExactlyInAnyOrder("claude@agents.shop.example", "ada@shop.example");
+    }
+
+    /** The change has its branch, the base branch has commits for another stack, and the agent pushes again. */
+    private SourceStatus pushedAgain(String script) {
+        String git = "git config user.name x; git config user.email claude@agents.shop.example\n";
+        String elsewhere = "echo more >>other/README; git commit -qam Elsewhere; git push -q origin HEAD:main\n";
+        Processes.must(world.clone, "sh", "-ec", git + elsewhere + "git checkout -qb work");
+        pushedBy("claude@agents.shop.example");
+        InfrastructureChange change =
+                world.changes().find("agents", "more-memory").orElseThrow();
+        Processes.must(
+                world.clone,
+                "sh",
+                "-ec",
+                "git checkout -q --detach origin/main\n" + elsewhere + "git checkout -q work\n" + script
+                        + "\ngit push -qf origin HEAD:" + REF);
+        return world.branches().of(world.context(change)).source();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FOREIGN, "git rebase -q origin/main", "git merge -q --no-edit origin/main"})
+    void the_base_branchs_commits_are_not_taken_for_edits_of_a_new_push(String script) {
+        assertThat(pushedAgain(script)).isInstanceOf(SourceStatus.Moved.class);
+    }
+
+    @Test
+    void a_rebased_push_is_refused_only_for_its_own_edits() {
+        assertThat(pushedAgain("git rebase -q origin/main; echo hi >other/own; git add -A; git commit -qm Own"))
+                .isInstanceOfSatisfying(
+                        SourceStatus.Refused.class,
+                        refused -> assertThat(refused.findings())
+                                .singleElement()
+                                .asString()
+                                .startsWith("edit-outside-stack: other/own"));
     }
 
     /** Many changes stand on the same one, and each is looked at again and again. */

@@ -255,7 +255,11 @@ public final class ChangeBranch {
             }
             switch (edits.build(context, base.get())) {
                 case EditsOfChange.Building.Refused refused -> {
-                    return Found.only(new SourceStatus.Refused(ChangeChecks.objections(refused.findings())));
+                    // On an older base, the newer commits that a push contains would count as its edits.
+                    EditsOfChange.Building now = base.get().equals(context.baseHead()) ? refused : fresh(context);
+                    if (now instanceof EditsOfChange.Building.Refused(var findings)) {
+                        return Found.only(new SourceStatus.Refused(ChangeChecks.objections(findings)));
+                    }
                 }
                 case EditsOfChange.Building.Ready ready -> {
                     if (holds(context, commit, ready)) {
