@@ -32,9 +32,10 @@ class LeaksTest {
     @TempDir
     private Path folder;
 
-    /** The last one put its secret where the protocol of a firewall's rule stands. */
+    /** The fixed seeds put a secret in a firewall rule's protocol, and an escaped one in a value that a finding quotes. */
     static LongStream seeds() {
-        return LongStream.concat(LongStream.rangeClosed(1, FuzzBudget.tries(12)), LongStream.of(5_021_734_509_373L));
+        return LongStream.concat(
+                LongStream.rangeClosed(1, FuzzBudget.tries(12)), LongStream.of(5_021_734_509_373L, 3_081_073_373L));
     }
 
     @ParameterizedTest

@@ -78,13 +78,13 @@ final class Taint {
         String secret = Excerpt.of(whole, TELLING);
         byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
         String url = URLEncoder.encode(secret, StandardCharsets.UTF_8);
+        String quoted = asQuoted(secret);
         Set<String> plain = new LinkedHashSet<>(List.of(
                 secret,
                 NestedJson.escape(secret),
                 NestedJson.escapeAsGo(secret),
                 NestedJson.escape(NestedJson.escape(secret)),
-                asQuoted(secret),
-                asQuoted(secret).toLowerCase(Locale.ROOT), // as what a policy allows is told
+                quoted.toLowerCase(Locale.ROOT), // A finding names a policy's actions in lower case.
                 secret.toUpperCase(Locale.ROOT),
                 new StringBuilder(secret).reverse().toString(),
                 url,
@@ -92,6 +92,9 @@ final class Taint {
         plain.stream().toList().forEach(text -> {
             if (text.contains("%")) {
                 plain.add(lowerEscapes(text));
+            }
+            if (!quoted.equals(secret)) {
+                plain.add(asQuoted(text));
             }
         });
         plain.forEach(text -> add(text, secret.length() < whole.length() ? Reach.THE_REST : Reach.NOTHING_ELSE));

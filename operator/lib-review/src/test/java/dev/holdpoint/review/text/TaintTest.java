@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,16 @@ class TaintTest {
         assertThat(taint.scrub("a%3cb+%22c%22%2fd%2be")).isEqualTo(Taint.MASK);
         assertThat(taint.scrub(HexFormat.of().formatHex(SECRET.getBytes(StandardCharsets.UTF_8))))
                 .isEqualTo(Taint.MASK);
+    }
+
+    @Test
+    void an_escaped_secret_is_found_after_a_finding_has_quoted_it() {
+        String secret = "plum \"horse\"  `and` more";
+        Taint odd = new Taint(Set.of(secret));
+
+        assertThat(List.of(secret, NestedJson.escape(secret), NestedJson.escape(NestedJson.escape(secret))))
+                .allSatisfy(form ->
+                        assertThat(odd.scrub(FindingPhrases.quoted(form))).isEqualTo("`(sensitive)`"));
     }
 
     @Test
