@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.regex.Pattern;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -38,6 +39,10 @@ class PolicyFuzzTest {
               {"Effect": "Allow", "Action": "dynamodb:*", "Resource": "*"}]}
             """;
 
+    /** A mutation may cut out every statement, or all but one whose action is no action. */
+    private static final Pattern GRANTS_NOTHING =
+            Pattern.compile("\"Statement\":\\[]|\\[\\s*\\{\"Effect\": \"Allow\", \"Action\": \"[^\"*:]*\"}]");
+
     private static List<String> findings(String policy) throws JsonProcessingException {
         String plan = """
                 {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
@@ -57,8 +62,7 @@ class PolicyFuzzTest {
         Random random = new Random(seed);
         try {
             String spoiled = random.nextBoolean() ? Spoiled.text(WIDE, random) : Spoiled.tree(WIDE, random);
-            // No text and no statement permit nothing.
-            if (!spoiled.isBlank() && !spoiled.contains("\"Statement\":[]")) {
+            if (!spoiled.isBlank() && !GRANTS_NOTHING.matcher(spoiled).find()) {
                 assertThat(findings(spoiled)).as(spoiled).contains("identity-widened");
             }
         } catch (JsonProcessingException e) {
