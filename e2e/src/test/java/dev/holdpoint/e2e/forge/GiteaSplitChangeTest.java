@@ -137,9 +137,8 @@ class GiteaSplitChangeTest extends OnSeveralStacks {
         assertThat(problem(source -> source.parent.authors = List.of())).isPresent();
         assertThat(problem(source -> source.parent.requester = "ada")).isPresent();
         assertThat(problem(source -> source.parent.uid = "another")).isPresent();
-        assertThat(problem(source -> source.branch = "feature/tags")).isPresent();
-        assertThat(problem(source -> source.commit = git("rev-parse", branch())))
-                .isPresent();
+        assertThat(problem(source -> source.number = number + 1)).isPresent();
+        assertThat(problem(source -> source.commit = git("rev-parse", "main"))).isPresent();
     }
 
     private Optional<String> problem(Consumer<PullRequestSource> edit) {
