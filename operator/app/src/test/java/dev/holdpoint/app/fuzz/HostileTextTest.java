@@ -207,7 +207,8 @@ class HostileTextTest {
         Letters letters = new Letters(1L << 30);
         InputStream plan =
                 new SequenceInputStream(new ByteArrayInputStream(head.getBytes(StandardCharsets.UTF_8)), letters);
-        assertThat(TimeLimit.within(() -> PlanJson.read(plan))).isInstanceOf(PlanReading.Unreadable.class);
+        assertThat(TimeLimit.within(Math.ceilDiv(megabytes, 64), () -> PlanJson.read(plan)))
+                .isInstanceOf(PlanReading.Unreadable.class);
         assertThat(letters.read).isLessThanOrEqualTo((megabytes + 1L) << 20);
     }
 
