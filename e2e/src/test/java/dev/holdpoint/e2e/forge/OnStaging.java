@@ -13,9 +13,11 @@ import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.StagingSpec;
 import dev.holdpoint.api.StagingState;
 import dev.holdpoint.e2e.runner.EnginePods;
+import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -86,14 +88,19 @@ abstract class OnStaging extends OnSeveralStacks {
                     && status.round == round
                     && status.pullRequest != null
                     && status.pullRequest.comment != null
-                    && hosted.page(status.pullRequest.number).headCommit().equals(status.plan.head);
+                    && new PlanHeads(shop.world.context(find(change)), shop.world.changes())
+                            .showedPlan(hosted.page(status.pullRequest.number).headCommit(), Instant.MAX);
         });
         hosted.advance(Duration.ofMinutes(1));
         hosted.review("carl", status(change).pullRequest.number, HostedRepository.ReviewAction.APPROVE);
     }
 
+    private InfrastructureChange find(String change) {
+        return shop.world.changes().find("agents", change).orElseThrow();
+    }
+
     ChangeStatus status(String change) {
-        return shop.world.changes().find("agents", change).orElseThrow().getStatus();
+        return find(change).getStatus();
     }
 
     void awaitHeld(String change, StagingState state, String words) throws Exception {
