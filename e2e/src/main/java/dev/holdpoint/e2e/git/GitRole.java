@@ -4,7 +4,10 @@ import java.util.Optional;
 
 /** The push permissions of a user of the local Git server. Every user with a password may read. */
 public enum GitRole {
-    /** Branches of changes, downloaded modules, merges to the base branch, deleting the tags of ended changes. */
+    /**
+     * Branches of changes, commits that wait for permission, downloaded modules, merges to the base branch, deleting the tags of
+     * ended changes.
+     */
     OPERATOR,
     /** The ledger. */
     ATTESTOR,
@@ -16,6 +19,7 @@ public enum GitRole {
     READER;
 
     private static final String CHANGES = "refs/heads/holdpoint";
+    private static final String HELD = "refs/holdpoint";
     private static final String LEDGER = "refs/heads/holdpoint-ledger";
     private static final String MODULE_STORE = "refs/heads/modules/holdpoint.downloads";
     private static final String AGENTS = "refs/heads/agents";
@@ -30,6 +34,7 @@ public enum GitRole {
         boolean allowed = switch (this) {
             case OPERATOR ->
                 command.isAtOrBelow(CHANGES)
+                        || command.isAtOrBelow(HELD)
                         || command.ref().equals(MODULE_STORE)
                         || (command.ref().equals("refs/heads/" + baseBranch)
                                 && !command.creates()

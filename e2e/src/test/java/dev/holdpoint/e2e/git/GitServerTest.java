@@ -94,6 +94,15 @@ class GitServerTest {
     }
 
     @Test
+    void only_the_operator_pushes_commits_that_wait_for_permission() {
+        for (GitRole role : List.of(GitRole.ATTESTOR, GitRole.PERSON, GitRole.AGENT)) {
+            mayNot(role, "HEAD:refs/holdpoint/a/b");
+        }
+        may(GitRole.OPERATOR, "HEAD:refs/holdpoint/a/b");
+        may(GitRole.OPERATOR, ":refs/holdpoint/a/b");
+    }
+
+    @Test
     void the_attestor_pushes_the_ledger_which_only_grows() {
         may(GitRole.ATTESTOR, "HEAD:refs/heads/holdpoint-ledger");
         newCommit();
