@@ -111,7 +111,7 @@ final class AdoptedRepositoriesOnClusterTest {
             String commit = place.status(name).permission.commit;
             String tag = "holdpoint/holdpoint-agents/" + name + "/allow/" + commit.substring(0, 12) + "/ada";
             Voter ada = place.voter("ada");
-            ada.fetch();
+            ada.git("fetch", "-q", "origin", "refs/" + Voter.branch(name));
             ada.git("-c", "gpg.format=ssh", "tag", "-s", "-m", "allow", tag, commit);
             ada.git("push", "-q", "origin", tag);
             TestInstallation.until(
