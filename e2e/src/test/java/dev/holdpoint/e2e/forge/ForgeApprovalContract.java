@@ -23,7 +23,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -229,16 +228,7 @@ abstract class ForgeApprovalContract extends OnForge {
     @Test
     void a_review_from_before_the_plan_was_published_does_not_count() throws IOException {
         shop();
-        String later = Instant.now()
-                .plus(Duration.ofHours(1))
-                .truncatedTo(ChronoUnit.SECONDS)
-                .toString();
-        shop.world.kube.whenCreated(object -> {
-            if (object.path("kind").asText().equals("InfrastructurePlan")) {
-                object.withObject("/metadata").put("creationTimestamp", later);
-            }
-            return object;
-        });
+        shop.datePlans(Instant.now().plus(Duration.ofHours(1)));
         shop.published().approve("carl");
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);

@@ -24,6 +24,8 @@ import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +175,19 @@ final class ForgeShop implements AutoCloseable {
     ApplyGate.Opening release() {
         roles.name(ShopAtWork.POD);
         return roles.open(roles.assignment());
+    }
+
+    /** Plans that are published from now on have this time. Otherwise they are older than every review. */
+    void datePlans(Instant time) {
+        world.kube.whenCreated(object -> {
+            if (object.path("kind").asText().equals("InfrastructurePlan")) {
+                object.withObject("/metadata")
+                        .put(
+                                "creationTimestamp",
+                                time.truncatedTo(ChronoUnit.SECONDS).toString());
+            }
+            return object;
+        });
     }
 
     /** A person commits to the stack on the base branch, which starts a new round. */
