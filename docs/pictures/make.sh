@@ -17,5 +17,5 @@ picture() { # PLAN NAME HEIGHT
   chromium "${flags[@]}" --window-size="964,$3" --screenshot="$here/$2.png" "file://$work/$2.html"
 }
 picture 17-delete-db-block refused 880
-picture 13-sg-open-world exposed 800
-picture 08-deletion-protection-off unprotected 600
+picture 13-sg-open-world exposed 740
+picture 08-deletion-protection-off unprotected 532
