@@ -144,6 +144,10 @@ final class ProviderSignatureTest {
 
         // Terraform wrote this entry, and both registries link to the publisher's zip.
         reviewed.add(new CommittedLock.Entry("registry.terraform.io/" + SOURCE, "1.0.0", List.of(zh), 1));
+        // No plan used it while OpenTofu's own entry was there.
+        refused("unknown key");
+
+        reviewed.removeIf(entry -> entry.address().equals(ADDRESS));
         ProviderLock lock = resolve();
         resolver().verify(lock);
 
