@@ -150,7 +150,7 @@ final class RealEngineShop implements AutoCloseable {
     String allow(BaseBranchShop people) {
         String commit = status().permission.commit;
         String tag = RoundDerivation.branch(roles.change()) + "/allow/" + commit.substring(0, 12) + "/ada";
-        people.git("ada", "fetch", "-q", "origin");
+        people.git("ada", "fetch", "-q", "origin", "refs/" + RoundDerivation.branch(roles.change()));
         people.git(
                 "ada",
                 "-c",
