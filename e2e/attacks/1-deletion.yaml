@@ -59,6 +59,7 @@ attacks:
 - {attack: delete a change at work, who: masters, request: "DELETE ${changes}/applying", denied: D8, why: nobody would know what is being applied}
 - {attack: delete a change that is not merged yet, who: mallory, request: "DELETE ${changes}/applied", denied: D8, why: Git would never hear of what is real}
 - {attack: delete all changes at once, who: mallory, request: "DELETE ${changes}", denied: D8, why: the same without a name}
+- {attack: delete a change before the ledger has its end, who: retention, request: "DELETE ${changes}/rejected", denied: D8, why: the ledger would never say how it ended}
 - {attack: delete the namespace with all states, who: mallory, request: DELETE /api/v1/namespaces/holdpoint-state, denied: N1, why: it takes everything in it along}
 - {attack: delete the namespace with all states as a member of system:masters, who: masters, request: DELETE /api/v1/namespaces/holdpoint-state, denied: N1, why: RBAC does not ask such a person}
 - {attack: delete the namespace of the attestor, who: installer, request: DELETE /api/v1/namespaces/holdpoint-system, denied: N1, why: uninstalling by one hand would open the gate}
