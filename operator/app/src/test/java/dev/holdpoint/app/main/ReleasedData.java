@@ -16,6 +16,11 @@ record ReleasedData(String commit, String root, String head, int entries) {
                         "66e7d4ff",
                         "85e960528c77688ee7358baf030537fa869f60cf8ddf6c49e0f1c2c04859b1a7",
                         "b47ed12874cc7145bc2d8ddc68e3d3460803c282ed60f26aceda1f16f7b012a1",
+                        26),
+                new ReleasedData(
+                        "449d2376",
+                        "816144ae64444135bc9b4a1d25d454552da77209c9251a1bc39a563ee1032be8",
+                        "b7c73f94817465c55ae4094f7b7e51962cd52deaaa063c71ec2b8d339576c5fa",
                         26));
     }
 
