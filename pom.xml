@@ -74,9 +74,14 @@
     <!-- Tests end before the optimizing JIT pays off: it took nearly half of their processor time. -->
     <test.compilers>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compilers>
     <test.forks>1</test.forks>
-    <!-- The launcher selects tests with these two: a JUnit tag expression, and a name from e2e/suites.txt. -->
-    <test.tags />
-    <holdpoint.suite />
+    <!--
+      The default run; the profiles below select the others. A JUnit tag expression selects the tests under operator/.
+      In e2e, the phase `test` runs e2e.suite of e2e/suites.txt, and `verify` adds the default tests that need servers.
+    -->
+    <test.tags>!slow &amp; !long</test.tags>
+    <e2e.suite>fast</e2e.suite>
+    <e2e.servers.phase>integration-test</e2e.servers.phase>
+    <holdpoint.fast>false</holdpoint.fast>
     <!-- `./holdpoint dist` needs the SBOM of the module that builds the jar, and of no other. -->
     <cyclonedx.skip>true</cyclonedx.skip>
   </properties>
@@ -637,8 +642,6 @@
             <groups>${test.tags}</groups>
             <!-- The default order is the file system's, which differs between clones. -->
             <runOrder>alphabetical</runOrder>
-            <!-- One class can have tests in both stages of the default run. -->
-            <reportsDirectory>${project.build.directory}/surefire-reports/${holdpoint.suite}</reportsDirectory>
             <failIfNoTests>false</failIfNoTests>
             <!-- One test by name runs with -am, and the modules before it have none of that name. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -646,6 +649,7 @@
             <argLine>-Xmx1g ${test.compilers} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
             <systemPropertyVariables>
               <holdpoint.root>${maven.multiModuleProjectDirectory}</holdpoint.root>
+              <holdpoint.fast>${holdpoint.fast}</holdpoint.fast>
               <!-- As in the roles (ServerLimits): else an answer of a server in a test may wait for a delayed ACK. -->
               <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
@@ -717,15 +721,11 @@
   </build>
 
   <profiles>
-    <!-- On unless -Dholdpoint.quick is given: Error Prone takes most of the compile time. -->
+    <!-- Maven does not compile an up-to-date class again, so Error Prone needs an output folder of its own. -->
     <profile>
       <id>lint</id>
-      <activation>
-        <property>
-          <name>!holdpoint.quick</name>
-        </property>
-      </activation>
       <build>
+        <directory>${project.basedir}/target/lint</directory>
         <pluginManagement>
           <plugins>
             <plugin>
@@ -750,6 +750,16 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <id>format</id>
+      <activation>
+        <property>
+          <name>!holdpoint.quick</name>
+        </property>
+      </activation>
+      <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -786,6 +796,10 @@
                 </palantirJavaFormat>
                 <removeUnusedImports />
               </java>
+              <upToDateChecking>
+                <enabled>true</enabled>
+                <indexFile>${project.basedir}/target/spotless-index</indexFile>
+              </upToDateChecking>
             </configuration>
             <executions>
               <!-- Once for all modules, before the first of them: a line out of place is said in seconds and not after the tests of others. -->
@@ -810,26 +824,73 @@
         </plugins>
       </build>
     </profile>
-    <!-- For the second stage of the default run: each new jar would make Maven compile the modules after it again. -->
+    <!-- -Dholdpoint.suite=NAME runs one suite of e2e/suites.txt. The next three also have tests under operator/. -->
     <profile>
-      <id>compiled</id>
+      <id>suite</id>
       <activation>
         <property>
-          <name>holdpoint.compiled</name>
+          <name>holdpoint.suite</name>
         </property>
       </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <skipMain>true</skipMain>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <properties>
+        <skipTests>true</skipTests>
+        <e2e.suite>${holdpoint.suite}</e2e.suite>
+        <e2e.servers.phase>none</e2e.servers.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>fast</id>
+      <activation>
+        <property>
+          <name>holdpoint.suite</name>
+          <value>fast</value>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>false</skipTests>
+        <test.tags>!promise &amp; !slow &amp; !long</test.tags>
+        <holdpoint.fast>true</holdpoint.fast>
+      </properties>
+    </profile>
+    <profile>
+      <id>integration</id>
+      <activation>
+        <property>
+          <name>holdpoint.suite</name>
+          <value>integration</value>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>false</skipTests>
+        <test.tags>slow &amp; !long</test.tags>
+      </properties>
+    </profile>
+    <profile>
+      <id>fuzz</id>
+      <activation>
+        <property>
+          <name>holdpoint.suite</name>
+          <value>fuzz</value>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>false</skipTests>
+        <test.tags>long | sampled</test.tags>
+      </properties>
+    </profile>
+    <!-- -Dtest=NAME runs a test of any suite. -->
+    <profile>
+      <id>named</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags />
+        <e2e.suite />
+        <e2e.servers.phase>none</e2e.servers.phase>
+      </properties>
     </profile>
     <profile>
       <id>full</id>

@@ -12,6 +12,7 @@
   <properties>
     <!-- How many scenarios are played side by side; see AtThePlace. -->
     <chains>2</chains>
+    <skipTests>false</skipTests>
   </properties>
   <dependencies>
     <dependency>
@@ -158,6 +159,7 @@
           <!-- These tests wait for others more than they work: the other compiler would take their processor time. -->
           <argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
+            <e2e.suite>${e2e.suite}</e2e.suite>
             <junit.jupiter.execution.parallel.config.fixed.parallelism>${chains}</junit.jupiter.execution.parallel.config.fixed.parallelism>
           </systemPropertyVariables>
           <environmentVariables>
@@ -165,6 +167,22 @@
             <TESTCONTAINERS_REUSE_ENABLE>true</TESTCONTAINERS_REUSE_ENABLE>
           </environmentVariables>
         </configuration>
+        <executions>
+          <execution>
+            <id>servers</id>
+            <phase>${e2e.servers.phase}</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <!-- One class can have tests in both executions. -->
+              <reportsDirectory>${project.build.directory}/surefire-reports/servers</reportsDirectory>
+              <systemPropertyVariables>
+                <e2e.suite>default</e2e.suite>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

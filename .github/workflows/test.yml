@@ -1,4 +1,4 @@
-# Runs the default tests on each change, and every long suite nightly: docs/develop/testing.md.
+# Runs lint, the default tests and the integration tests on each change, and every long suite nightly: docs/develop/testing.md.
 name: Test
 
 on:
@@ -21,6 +21,19 @@ defaults:
     shell: bash
 
 jobs:
+  lint:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '25'
+      - run: ./holdpoint lint
+
   list:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
@@ -34,7 +47,7 @@ jobs:
         run: |
           case "$GITHUB_EVENT_NAME" in
             schedule | workflow_dispatch) suites="$(./holdpoint test --list-suites | jq -Rnc '[inputs]')" ;;
-            *) suites='["default"]' ;;
+            *) suites='["default","integration"]' ;;
           esac
           echo "suites=$suites" >>"$GITHUB_OUTPUT"
 
@@ -57,17 +70,17 @@ jobs:
           distribution: temurin
           java-version: '25'
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-      - uses: hashicorp/setup-terraform@v3
-        with:
-          terraform_version: 1.11.4
-          terraform_wrapper: false
-      - run: |
+      - if: matrix.suite == 'default'
+        run: ./holdpoint test
+      - if: matrix.suite != 'default'
+        run: |
           sudo apt-get update -q
           sudo apt-get install -y -q debootstrap debian-archive-keyring
       - name: Install promtool
         if: matrix.suite == 'tools'
         run: sudo apt-get install -y -q prometheus
       # Pods need root.
-      - env:
+      - if: matrix.suite != 'default'
+        env:
           SUITE: ${{ matrix.suite }}
         run: sudo -H env CI=true "PATH=$PATH" "HOLDPOINT_JAVA_HOME=$JAVA_HOME" ./holdpoint test --suite "$SUITE"

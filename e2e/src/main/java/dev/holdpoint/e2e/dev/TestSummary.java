@@ -34,7 +34,7 @@ public final class TestSummary {
     private final Map<String, Double> seconds = new TreeMap<>();
     private int passed;
     private final List<String> failed = new ArrayList<>();
-    private final List<String> skipped = new ArrayList<>();
+    private final Map<String, List<String>> skippedByReason = new TreeMap<>();
 
     private TestSummary(boolean skipsFail) {
         this.skipsFail = skipsFail;
@@ -57,11 +57,26 @@ public final class TestSummary {
         if (Files.exists(kills)) {
             System.out.println("what was killed at which step, and what became of it: " + kills);
         }
-        summary.skipped.forEach(line -> System.out.println("skipped: " + line));
+        summary.skippedByReason.forEach(
+                (reason, tests) -> System.out.println("skipped: " + listed(tests) + ": " + reason));
+        int skipped =
+                summary.skippedByReason.values().stream().mapToInt(List::size).sum();
         summary.failed.forEach(line -> System.out.println("failed: " + line));
-        System.out.println(summary.passed + " passed, " + summary.failed.size() + " failed, " + summary.skipped.size()
-                + " skipped");
+        System.out.println(summary.passed + " passed, " + summary.failed.size() + " failed, " + skipped + " skipped");
         System.exit(summary.failed.isEmpty() ? 0 : 1);
+    }
+
+    /** One test by its name, and several by their classes. */
+    private static String listed(List<String> tests) {
+        return tests.size() == 1
+                ? tests.getFirst()
+                : tests.size() + " tests in "
+                        + String.join(
+                                ", ",
+                                tests.stream()
+                                        .map(name -> name.replaceFirst("(?s)^[a-z0-9.]*(\\w+).*", "$1"))
+                                        .distinct()
+                                        .toList());
     }
 
     private void printSlowest() {
@@ -145,7 +160,9 @@ public final class TestSummary {
             if (skipsFail && !reason.contains(NOT_APPLICABLE)) {
                 failed.add(name + ": skipped, which CI=true does not allow: " + reason);
             } else {
-                skipped.add(name + ": " + reason);
+                skippedByReason
+                        .computeIfAbsent(reason, key -> new ArrayList<>())
+                        .add(name);
             }
         } else {
             passed++;

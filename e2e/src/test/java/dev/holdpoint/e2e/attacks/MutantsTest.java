@@ -24,7 +24,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * themselves; a survivor is either of no use or has no attack yet.
  */
 @ExtendWith(ClusterExtension.class)
-@EnabledIfSystemProperty(named = "holdpoint.full", matches = "true", disabledReason = "mutants of every rule: --full")
 class MutantsTest {
     private static final String KINDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String RULES = "x-kubernetes-validations";

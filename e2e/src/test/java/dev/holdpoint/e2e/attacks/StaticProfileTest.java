@@ -9,7 +9,6 @@ import dev.holdpoint.admission.policy.PolicyText;
 import dev.holdpoint.admission.policy.Profile;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.TestCluster;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.docs.SampleSettings;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules as files beside the API server: not even {@code system:masters} touches them. Compiles Kubernetes 1.36. */
-@OnlyInFull
 class StaticProfileTest implements AttackSuite {
     private static TestCluster cluster;
     private static AttackSetup scene;

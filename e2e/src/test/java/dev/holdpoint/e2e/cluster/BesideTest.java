@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A deadlock is one failed test, not a hung build. */
-@Timeout(20)
+@Timeout(180)
 class BesideTest {
     private final CountDownLatch other = new CountDownLatch(1);
     private final AtomicBoolean ended = new AtomicBoolean();

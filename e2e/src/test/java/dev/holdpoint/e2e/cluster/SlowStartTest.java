@@ -14,7 +14,6 @@ class SlowStartTest {
     private static final Duration LONGER = Duration.ofSeconds(14);
 
     @Test
-    @OnlyInFull
     void a_cluster_whose_api_server_starts_slowly_has_controllers_all_the_same() throws InterruptedException {
         ClusterExtension.trouble(false).ifPresent(why -> assumeTrue(false, why));
         Thread slow = Thread.startVirtualThread(SlowStartTest::holdTheApiServerUp);

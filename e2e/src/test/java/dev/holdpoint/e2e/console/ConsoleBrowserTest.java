@@ -18,7 +18,6 @@ import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Daemons;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.forge.GiteaServer;
@@ -46,7 +45,6 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 
 /** The console in headless Chromium. Screenshots of all pages go to {@code e2e/target/console}. */
-@OnlyInFull
 class ConsoleBrowserTest {
     private static final Path ROOT =
             Path.of(System.getProperty("holdpoint.root", "..")).toAbsolutePath();

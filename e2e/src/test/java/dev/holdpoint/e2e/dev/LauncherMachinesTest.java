@@ -170,7 +170,7 @@ class LauncherMachinesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"holdpoint", ".github/actions/check/check.sh", ".github/actions/check/install.sh"})
+    @CsvSource({"holdpoint", "e2e/test.sh", ".github/actions/check/check.sh", ".github/actions/check/install.sh"})
     void a_script_uses_nothing_that_macos_lacks(String script) throws IOException {
         assertThat(Files.readAllLines(ROOT.resolve(script)))
                 .filteredOn(line -> !line.strip().startsWith("#"))

@@ -58,7 +58,7 @@ class LauncherTest {
     void suites_are_listed_and_an_unknown_one_is_refused() {
         assertThat(test("--list-suites").output().lines())
                 .startsWith("default")
-                .contains("pods", "fuzz")
+                .contains("integration", "pods", "fuzz")
                 .doesNotContain("fast", "manual")
                 .doesNotHaveDuplicates();
 

@@ -14,7 +14,6 @@ import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.Conda;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.dist.ReleaseBuilder.ImageTarget;
 import java.io.IOException;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole release, with Maven for the SBOM. */
-@OnlyInFull
 class ReleaseBuilderTest {
     private final Cache cache = Cache.ofThisMachine();
     private final Progress progress = new Progress(System.err, cache);

@@ -7,7 +7,6 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.io.IOException;
@@ -47,7 +46,6 @@ class GiteaSeveralStacksTest extends SeveralStacksContract {
     }
 
     @Test
-    @OnlyInFull
     void a_module_of_three_stacks_of_which_one_reads_another_goes_from_pull_request_to_merge() throws Exception {
         createAllThree();
         String base = git("rev-parse", "main");
@@ -66,7 +64,6 @@ class GiteaSeveralStacksTest extends SeveralStacksContract {
     }
 
     @Test
-    @OnlyInFull
     void a_stack_whose_upstream_outputs_change_is_planned_and_approved_again() throws Exception {
         createAllThree();
         open("feature/subnet", module("platform", "10.9.0.0/24"));
@@ -95,7 +92,6 @@ class GiteaSeveralStacksTest extends SeveralStacksContract {
     }
 
     @Test
-    @OnlyInFull
     void each_stack_judges_an_approver_alone_and_one_signed_tag_covers_all() throws Exception {
         install(false, settings -> {
             if (settings instanceof ApproverRoster roster) {
@@ -169,7 +165,6 @@ class GiteaSeveralStacksTest extends SeveralStacksContract {
     }
 
     @Test
-    @OnlyInFull
     void after_a_failed_apply_only_the_applied_stacks_are_merged_and_the_rest_gets_a_follow_up() throws Exception {
         String record = """
                 resource "terraform_data" "record" {
@@ -217,7 +212,6 @@ class GiteaSeveralStacksTest extends SeveralStacksContract {
     }
 
     @Test
-    @OnlyInFull
     void a_push_replaces_all_plans_and_a_comment_withdraws_them_all() throws Exception {
         install(false, settings -> {});
         open(BRANCH, module("platform", "10.0.0.0/24"));

@@ -9,7 +9,6 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.Withdrawal;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.testing.Shop;
 import java.util.List;
@@ -93,7 +92,6 @@ class GiteaSplitChangeTest extends OnSeveralStacks {
     }
 
     @Test
-    @OnlyInFull
     void a_push_replaces_the_plans_its_author_cannot_approve_and_a_withdrawal_ends_them() throws Exception {
         installAdopted(false);
         WorkingCopy dora = cloneAs("dora");
@@ -148,7 +146,6 @@ class GiteaSplitChangeTest extends OnSeveralStacks {
     }
 
     @Test
-    @OnlyInFull
     void a_missing_member_is_created_and_a_comment_withdraws_the_change() throws Exception {
         installAdopted(false);
         stacks.playing = run -> false;
@@ -171,7 +168,6 @@ class GiteaSplitChangeTest extends OnSeveralStacks {
     }
 
     @Test
-    @OnlyInFull
     void a_stack_without_capabilities_is_planned_alone_as_before() throws Exception {
         install(false, settings -> {});
         request("tags", inline(module("platform", "10.0.0.0/24")));

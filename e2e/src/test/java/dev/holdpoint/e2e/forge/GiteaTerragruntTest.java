@@ -8,7 +8,6 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.UpstreamSpec;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.runner.EnginePods;
 import dev.holdpoint.e2e.runner.RealTerragrunt;
 import dev.holdpoint.review.derive.RoundDerivation;
@@ -97,7 +96,6 @@ final class GiteaTerragruntTest extends OnSeveralStacks {
     }
 
     @Test
-    @OnlyInFull
     void an_edit_of_an_included_file_is_applied_to_both_units_in_order() throws Exception {
         installUnits();
         propose("feature/subnet", "live/network/terragrunt.hcl", NETWORK.formatted("10.9.0.0/24"));

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.ApproverRoster;
@@ -16,7 +17,6 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
 import dev.holdpoint.app.roles.WiredRoles;
 import dev.holdpoint.e2e.cluster.Wait;
-import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.PushResult;
@@ -30,6 +30,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -181,10 +183,15 @@ final class SeveralRepositoriesTest {
             world.install(
                     repository("a-dead", url),
                     world.shop.signed(world.shop.guard(1, "terraform_data.a"), "ada", "ben"));
-            long began = System.nanoTime();
             roles.recorder.record();
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(GitRemote.Limits.USUAL.silence());
-            recordUntil(world.git, "DeletionGuard");
+            silent.setSoTimeout(120_000);
+            try (Socket waiting = silent.accept()) {
+                waiting.setSoTimeout(200);
+                assertThatThrownBy(() -> waiting.getInputStream().readAllBytes())
+                        .as("the recorder returned while its request was still open")
+                        .isInstanceOf(SocketTimeoutException.class);
+                recordUntil(world.git, "DeletionGuard");
+            }
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
 import dev.holdpoint.ports.RunKind;
 import org.junit.jupiter.api.Test;
@@ -17,7 +16,6 @@ abstract class SeveralStacksContract extends OnSeveralStacks {
     }
 
     @Test
-    @OnlyInFull
     void one_review_approves_three_stacks_which_are_merged_once() throws Exception {
         install(false, settings -> {});
         String base = git("rev-parse", "main");
@@ -76,7 +74,6 @@ abstract class SeveralStacksContract extends OnSeveralStacks {
     }
 
     @Test
-    @OnlyInFull
     void an_agents_change_gets_one_pull_request_for_three_stacks() throws Exception {
         installAdopted(false);
         String base = git("rev-parse", "main");

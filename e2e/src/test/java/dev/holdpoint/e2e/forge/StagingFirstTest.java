@@ -6,7 +6,6 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.StagingState;
 import dev.holdpoint.cli.approval.SkipStagingCommand;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -39,7 +38,6 @@ class StagingFirstTest extends OnStaging {
     }
 
     @Test
-    @OnlyInFull
     void one_review_applies_staging_then_production_and_shows_what_only_production_does() throws Exception {
         installStaging("stage", null);
         String base = git("rev-parse", "main");
@@ -77,7 +75,6 @@ class StagingFirstTest extends OnStaging {
     }
 
     @Test
-    @OnlyInFull
     void during_a_soak_staging_merges_and_production_waits_as_a_follow_up() throws Exception {
         installStaging("stage", "4d");
         open(BRANCH, PLATFORM);
@@ -104,7 +101,6 @@ class StagingFirstTest extends OnStaging {
     }
 
     @Test
-    @OnlyInFull
     void other_content_and_a_failed_apply_do_not_satisfy_the_gate() throws Exception {
         installStaging("stage", null);
         approved("other", "stage", Map.of(MODULE, PAYMENTS));
@@ -158,7 +154,6 @@ class StagingFirstTest extends OnStaging {
     }
 
     @Test
-    @OnlyInFull
     void an_unknown_staging_stack_holds_the_plan_and_the_agents_owner_cannot_skip() throws Exception {
         installStaging("stgae", null);
         approved("production", "prod", Map.of(MODULE, PLATFORM));

@@ -10,7 +10,6 @@ import dev.holdpoint.e2e.cluster.Daemons;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.NeedsPods;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an installation elsewhere needs: our image in a registry, on a base from a registry, each by digest. */
 @NeedsPods
-@OnlyInFull
 @ExtendWith(ClusterExtension.class)
 class RegistryTest {
     private static final Path ROOT =

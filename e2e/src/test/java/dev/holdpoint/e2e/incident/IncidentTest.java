@@ -27,7 +27,6 @@ import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,10 +36,6 @@ import picocli.CommandLine;
  * The incident, and its quieter sisters, as {@code check} judges them on a laptop: real plans of a real engine with the real
  * AWS provider, over an estate that stands in a fake AWS. {@code IncidentOnClusterTest} has them go through the operator.
  */
-@EnabledIfSystemProperty(
-        named = "holdpoint.full",
-        matches = "true",
-        disabledReason = "the incident on a fake AWS: --full")
 @TestMethodOrder(OrderAnnotation.class)
 class IncidentTest {
     private static final int DONE = 0;

@@ -16,7 +16,6 @@ import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
@@ -97,7 +96,6 @@ class HelmInstallTest {
     }
 
     @Test
-    @OnlyInFull
     void the_installer_installs_and_upgrades_and_cannot_take_anything_away() throws JsonProcessingException {
         assertThat(chart("install", "1").attempt().ok())
                 .as("before an administrator permits it")

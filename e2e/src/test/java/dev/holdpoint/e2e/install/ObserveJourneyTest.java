@@ -11,7 +11,6 @@ import dev.holdpoint.e2e.cluster.EmptyCluster;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
@@ -56,7 +55,6 @@ class ObserveJourneyTest {
     private S3Client s3;
 
     @Test
-    @OnlyInFull
     void an_observing_stack_writes_nothing_and_applies_the_next_change_after_its_cutover() throws IOException {
         InstalledCluster.trouble()
                 .or(() -> new GoTools(ROOT, cache, progress).unavailable(GoTool.GITEA))

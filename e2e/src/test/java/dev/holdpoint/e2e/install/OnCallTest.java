@@ -6,7 +6,6 @@ import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.NativeCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.registry.CondaProvider;
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a person on call does on pods and Gitea: stop an apply, pause applies, and recover from a lost apply pod. */
-@OnlyInFull
 class OnCallTest extends OnEmptyCluster {
     private static final String FILE = "live/dev/main.tf";
     private static final String AGENT = " --kubeconfig ~/agent.kubeconfig";

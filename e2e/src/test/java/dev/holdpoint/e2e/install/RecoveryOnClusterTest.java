@@ -15,7 +15,6 @@ import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
 import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.NativeCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.dist.CliArchive;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies a change, destroys the cluster with its etcd data, and runs the commands of {@code docs/operate/disaster-recovery.md} on a new one. */
-@OnlyInFull
 class RecoveryOnClusterTest {
 
     private static final Path ROOT =

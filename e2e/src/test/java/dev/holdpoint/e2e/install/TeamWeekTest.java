@@ -2,7 +2,6 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.forge.GiteaUser;
 import java.io.IOException;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
  * A team's repository on pods and a real Gitea: a required CI status, two required reviews, dismissal of stale reviews, squash merges
  * only, and no account that may push to the base branch.
  */
-@OnlyInFull
 class TeamWeekTest extends OnEmptyCluster {
     private static final String FILE = "live/dev/main.tf";
     private static final String CI = "ci/test";

@@ -9,7 +9,6 @@ import dev.holdpoint.e2e.cluster.EmptyCluster;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
@@ -47,7 +46,6 @@ class WebappJourneyTest {
     private GiteaUser browser;
 
     @Test
-    @OnlyInFull
     void six_commands_lead_to_the_first_applied_change_and_everyday_changes_follow() throws IOException {
         InstalledCluster.trouble()
                 .or(() -> new GoTools(ROOT, cache, progress).unavailable(GoTool.GITEA))

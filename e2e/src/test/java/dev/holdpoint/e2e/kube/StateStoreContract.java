@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.StateStore.Claim;
@@ -298,7 +297,6 @@ interface StateStoreContract {
     }
 
     @Test
-    @OnlyInFull
     default void the_largest_state_is_kept_though_it_compresses_to_nothing_less() {
         Scene scene = scene();
         byte[] noise = new byte[StateStore.MAX_STATE];

@@ -17,7 +17,6 @@ import dev.holdpoint.e2e.aws.Moto;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.install.Kubectl;
 import dev.holdpoint.e2e.install.Release;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The sample repositories, each in a folder of one Git repository, are adopted and planned on real pods. The stacks get only what
  * {@code adopt} reported as needs, and local download sites. AWS is moto. The test has its own cluster, since stacks stay.
  */
-@OnlyInFull
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AdoptedRepositoriesOnClusterTest {
     private static final Path RESOURCES = Path.of(System.getProperty("holdpoint.root"), "e2e/src/test/resources");

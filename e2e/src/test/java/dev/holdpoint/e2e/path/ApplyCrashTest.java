@@ -6,7 +6,6 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProgressStatus;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.ports.RunKind;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,6 @@ final class ApplyCrashTest {
 
     /** The Git server is away besides when it comes to its end: merge and record wait for it, and the stack for both. */
     @Test
-    @OnlyInFull
     void a_companion_killed_in_the_middle_takes_its_lock_up_again_and_the_apply_comes_to_its_end(
             TestInstallation place) {
         place.first();
@@ -57,7 +55,6 @@ final class ApplyCrashTest {
     }
 
     @Test
-    @OnlyInFull
     void an_api_server_that_is_away_when_the_state_is_posted_gets_it_when_it_is_back(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();

@@ -6,7 +6,6 @@ import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.HarmlessEffect;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StandingRuleSpec;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -19,7 +18,6 @@ final class AutoApprovalOnClusterTest {
     private static final String RULE = "the standing rule spare-things of ChangePolicy shop, version ";
 
     @Test
-    @OnlyInFull
     void a_harmless_change_is_applied_without_a_vote_and_the_next_one_asks_when_the_rule_is_used_up(
             TestInstallation place) {
         place.first();

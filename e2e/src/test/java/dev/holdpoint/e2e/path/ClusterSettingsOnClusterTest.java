@@ -8,7 +8,6 @@ import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TunnelProxy;
 import dev.holdpoint.e2e.install.Kubectl;
@@ -50,7 +49,6 @@ final class ClusterSettingsOnClusterTest {
             """;
 
     @Test
-    @OnlyInFull
     void a_change_is_applied_with_a_placement_a_proxy_and_an_extra_authority(@TempDir Path folder) throws IOException {
         assumeTrue(
                 InstalledCluster.trouble().isEmpty(),

@@ -9,7 +9,6 @@ import dev.holdpoint.e2e.cluster.Daemons;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.install.Kubectl;
@@ -34,7 +33,6 @@ class ConsoleOnClusterTest {
     private static final Pattern FORWARDING = Pattern.compile("Forwarding from (127.0.0.1:\\d+) ");
 
     @Test
-    @OnlyInFull
     void the_deployment_shows_reviews_and_the_ledger_through_a_port_forward(@TempDir Path folder) {
         assumeTrue(
                 InstalledCluster.trouble().isEmpty(),

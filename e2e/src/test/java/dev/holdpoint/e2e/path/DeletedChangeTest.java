@@ -7,7 +7,6 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.kubernetes.KubeGrants;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunLabels;
@@ -23,7 +22,6 @@ final class DeletedChangeTest {
     private static final int RESOURCES = 100;
 
     @Test
-    @OnlyInFull
     void a_change_can_be_deleted_until_it_is_ordered_and_its_name_used_again(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();

@@ -11,7 +11,6 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ToolsSpec;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Conda;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.image.Images;
 import dev.holdpoint.e2e.registry.CondaProvider;
@@ -31,7 +30,6 @@ final class DownloadedEngineTest {
     private static final String FILE = "stacks/shop/greeting.tf";
 
     @Test
-    @OnlyInFull
     void terraform_is_downloaded_and_its_provisioner_finds_a_tool(TestInstallation place, @TempDir Path folder)
             throws IOException {
         place.first();

@@ -11,7 +11,6 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.demo.DemoPerson;
 import dev.holdpoint.e2e.git.GitRole;
 import dev.holdpoint.e2e.git.GitSite;
@@ -32,7 +31,6 @@ final class DownloadedModuleOnClusterTest {
     private static final String CHANGE = "net";
 
     @Test
-    @OnlyInFull
     void a_private_module_is_allowed_planned_and_applied(@TempDir Path clone) throws IOException {
         assumeTrue(
                 InstalledCluster.trouble().isEmpty(),

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.registry.CondaProvider;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
@@ -25,7 +24,6 @@ final class DownloadedProviderTest {
             """;
 
     @Test
-    @OnlyInFull
     void a_provider_is_downloaded_by_both_roles_and_runs_with_the_bundled_engine(TestInstallation place) {
         place.first();
         DownloadingStack stack = new DownloadingStack(place, CondaProvider.RANDOM, "~> 3.0");

@@ -12,7 +12,6 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.StackVariable;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.registry.CondaProvider;
 import dev.holdpoint.ports.RunLabels;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -36,7 +35,6 @@ final class DriftOnClusterTest {
             """;
 
     @Test
-    @OnlyInFull
     void a_difference_is_reported_and_a_change_without_edits_clears_it(TestInstallation place) {
         place.first();
         try (DownloadingStack stack = new DownloadingStack(place, CondaProvider.RANDOM, "~> 3.0")) {

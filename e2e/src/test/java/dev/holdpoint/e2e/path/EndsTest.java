@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.ports.RunKind;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.Test;
 @AtThePlace
 final class EndsTest {
     @Test
-    @OnlyInFull
     void a_newer_change_of_the_same_agent_takes_the_place_of_an_older_one(TestInstallation place) {
         place.first();
         place.ask(Asks.resource("older"));
@@ -33,7 +31,6 @@ final class EndsTest {
     }
 
     @Test
-    @OnlyInFull
     void a_change_can_be_taken_back_at_once_in_planning_and_in_the_queue(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
@@ -80,7 +77,6 @@ final class EndsTest {
     }
 
     @Test
-    @OnlyInFull
     void a_change_taken_back_while_its_apply_pod_starts_is_withdrawn_when_the_pod_is_gone(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
@@ -110,7 +106,6 @@ final class EndsTest {
     }
 
     @Test
-    @OnlyInFull
     void an_apply_pod_that_fits_on_no_node_ends_its_order_after_the_time_of_its_stack(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();

@@ -12,7 +12,6 @@ import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
@@ -43,7 +42,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** What {@code ./holdpoint demo} shows: the main job on a real cluster and a real Gitea. */
-@OnlyInFull
 final class ExampleDemoTest {
     @Test
     void an_ordinary_repository_goes_from_import_to_a_merged_pull_request_and_a_refusal() throws IOException {

@@ -3,14 +3,12 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import org.junit.jupiter.api.Test;
 
 /** A Git server that is away or says no stops what needs it, says who must act, and loses nothing. */
 @AtThePlace
 final class GitTroubleTest {
     @Test
-    @OnlyInFull
     void a_server_that_is_away_in_the_middle_of_a_round_is_waited_for(TestInstallation place) {
         place.first();
         place.ask(Asks.resource("git-away"));
@@ -28,7 +26,6 @@ final class GitTroubleTest {
     }
 
     @Test
-    @OnlyInFull
     void a_server_that_does_not_take_the_operators_password_is_for_an_administrator(TestInstallation place) {
         place.first();
         Troubles.withWrongPassword(place, "operator", () -> {

@@ -11,7 +11,6 @@ import dev.holdpoint.api.GuardStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.DeviceKey;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -29,7 +28,6 @@ final class GuardLiftTest {
     private static final String RESOURCE = "terraform_data.retired";
 
     @Test
-    @OnlyInFull
     void a_guarded_thing_goes_after_people_lifted_the_guard_and_approved_a_change_that_came_later(
             TestInstallation place) {
         place.first();

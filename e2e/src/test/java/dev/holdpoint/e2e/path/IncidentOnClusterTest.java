@@ -26,7 +26,6 @@ import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,10 +35,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The incident, replayed: an estate that Holdpoint made in a fake AWS, and an agent that asks for one way after the other to
  * lose it. Real pods, the real provider, and Terraform where this machine has it, else OpenTofu; the fake AWS itself says what is still there.
  */
-@EnabledIfSystemProperty(
-        named = "holdpoint.full",
-        matches = "true",
-        disabledReason = "the incident through the operator, on a fake AWS: --full")
 @TestMethodOrder(OrderAnnotation.class)
 @Execution(CONCURRENT)
 @ResourceLock("aside")

@@ -24,11 +24,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** docs/security/keys.md on a cluster that has its keys in Secrets: they move into a KMS, and changes go on. */
 @AtThePlace
-@EnabledIfSystemProperty(named = "holdpoint.full", matches = "true", disabledReason = "keys in a KMS: --full")
 final class KeysOutsideTest {
     private static final Pattern ASKED = Pattern.compile("BreakGlass for ([0-9a-f]{32})");
 

@@ -8,7 +8,6 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +70,6 @@ abstract class Kills {
 
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("kills")
-    @OnlyInFull
     void a_kill_at_any_step_applies_at_most_once_and_loses_nothing(Kill kill, TestInstallation place) {
         System.err.println("crash: " + kill);
         place.first();

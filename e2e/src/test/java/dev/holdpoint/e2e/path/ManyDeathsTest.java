@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -22,10 +21,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * death before left behind. A change for each of them would take an hour longer.
  */
 @AtThePlace
-@EnabledIfSystemProperty(
-        named = "holdpoint.full",
-        matches = "true",
-        disabledReason = "every kill at every step: --full")
 class ManyDeathsTest {
     /** Whether a kill is played here. Who dies as the engine begins leaves nobody to stop it in the middle. */
     static boolean plays(Kill kill) {

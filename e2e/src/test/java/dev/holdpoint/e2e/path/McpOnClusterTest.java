@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.holdpoint.app.main.Holdpoint;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.install.Release;
 import java.io.InputStream;
@@ -23,7 +22,6 @@ final class McpOnClusterTest {
     private static final String CLIENT_VERSION = "2.3.0";
 
     @Test
-    @OnlyInFull
     void an_agent_reads_a_refusal_revises_its_change_and_sees_it_applied(TestInstallation place, @TempDir Path folder)
             throws Exception {
         String python = python();

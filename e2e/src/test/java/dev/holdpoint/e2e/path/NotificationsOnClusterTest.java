@@ -11,7 +11,6 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.notifications.NotificationsCommand;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.TunnelProxy;
 import dev.holdpoint.e2e.install.LocalInstallation;
 import java.io.IOException;
@@ -43,7 +42,6 @@ final class NotificationsOnClusterTest {
     private final List<JsonNode> messages = new CopyOnWriteArrayList<>();
 
     @Test
-    @OnlyInFull
     void a_waiting_plan_and_its_failed_apply_are_each_reported_once(@TempDir Path folder) throws IOException {
         assumeTrue(
                 InstalledCluster.trouble().isEmpty(),

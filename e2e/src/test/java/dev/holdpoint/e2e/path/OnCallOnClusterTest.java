@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.main.Holdpoint;
 import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.install.Release;
 import dev.holdpoint.ports.RunLabels;
 import java.nio.file.Path;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 @AtThePlace
 final class OnCallOnClusterTest {
     @Test
-    @OnlyInFull
     void logs_outlive_their_pods_and_an_agent_gets_the_redacted_view(TestInstallation place, @TempDir Path folder) {
         place.first();
         place.ask(Asks.resource("logged"));
@@ -49,7 +47,6 @@ final class OnCallOnClusterTest {
     }
 
     @Test
-    @OnlyInFull
     void the_installer_checks_a_stack_without_a_change(TestInstallation place) {
         // This cluster enforces no NetworkPolicy, which fails the check because its policy pins the release.
         String report = holdpoint(

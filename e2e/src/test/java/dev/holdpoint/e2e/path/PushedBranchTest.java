@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import org.junit.jupiter.api.Test;
 
 /** A change that names a branch: what stands on it is what is approved, and whoever wrote it has no vote. */
@@ -14,7 +13,6 @@ final class PushedBranchTest {
     private static final String FILE = "stacks/shop/pushed.tf";
 
     @Test
-    @OnlyInFull
     void a_branch_that_moves_is_a_new_round_and_what_it_holds_then_is_applied_and_merged(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();
@@ -55,7 +53,6 @@ final class PushedBranchTest {
     }
 
     @Test
-    @OnlyInFull
     void who_wrote_the_commits_has_no_vote_on_them(TestInstallation place) {
         place.first();
         place.voter("ben").pushAsAgentBranch(place, "bens", "stacks/shop/bens.tf", resource("bens", "x"));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.ports.RunKind;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.Test;
 @AtThePlace
 final class QueueTest {
     @Test
-    @OnlyInFull
     void the_second_of_two_approved_changes_is_planned_and_approved_again_on_the_state_that_the_first_left(
             TestInstallation place) {
         place.first();

@@ -6,7 +6,6 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import io.fabric8.kubernetes.api.model.Event;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +56,6 @@ final class RefusalsOnClusterTest {
     }
 
     @Test
-    @OnlyInFull
     void a_waiting_change_that_its_agent_takes_back_ends_and_its_branch_goes(TestInstallation place) {
         place.first();
         place.ask(Asks.resource("not-needed"));
@@ -98,7 +96,6 @@ final class RefusalsOnClusterTest {
     }
 
     @Test
-    @OnlyInFull
     void a_configuration_that_the_engine_refuses_comes_back_with_its_words(TestInstallation place) {
         place.first();
         place.ask(Asks.create(

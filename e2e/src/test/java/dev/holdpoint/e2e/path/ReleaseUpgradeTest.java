@@ -7,7 +7,6 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.UpgradeCluster;
 import dev.holdpoint.e2e.install.Kubectl;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The previous release, with its own image, chart and CLI, applies a change and is then upgraded with Helm. */
-@OnlyInFull
 final class ReleaseUpgradeTest {
     private static final String OPEN = "open-during-upgrade";
     private static final String NEXT = "after-upgrade";

@@ -8,7 +8,6 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
 import io.fabric8.kubernetes.client.Config;
@@ -32,7 +31,6 @@ final class RuleOffTest {
     private static final Duration LOOKS = Duration.ofSeconds(10);
 
     @Test
-    @OnlyInFull
     void nothing_is_applied_until_the_rule_is_back_and_two_people_have_seen_why(TestInstallation place) {
         place.first();
         StackStateStatus before = place.state();

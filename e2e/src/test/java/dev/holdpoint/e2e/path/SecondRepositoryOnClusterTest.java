@@ -9,7 +9,6 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.git.GitRole;
 import dev.holdpoint.e2e.git.GitSite;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -31,7 +30,6 @@ final class SecondRepositoryOnClusterTest {
     private GitSite site;
 
     @Test
-    @OnlyInFull
     void both_repositories_apply_a_change_without_a_restart() throws IOException {
         assumeTrue(
                 InstalledCluster.trouble().isEmpty(),

@@ -11,7 +11,6 @@ import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.demo.DemoClone;
 import dev.holdpoint.e2e.demo.DemoPerson;
@@ -38,7 +37,6 @@ final class SeveralStacksOnClusterTest {
     private static final String REPOSITORY = "/repos/" + ExampleShop.REPOSITORY;
 
     @Test
-    @OnlyInFull
     void one_review_applies_both_stacks_and_merges_once() throws IOException {
         Cache cache = Cache.ofThisMachine();
         Progress progress = new Progress(System.err, cache);

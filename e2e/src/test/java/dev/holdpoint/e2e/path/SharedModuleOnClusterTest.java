@@ -7,7 +7,6 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ModuleSpec;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,6 @@ final class SharedModuleOnClusterTest {
     Path elsewhere;
 
     @Test
-    @OnlyInFull
     void a_module_from_elsewhere_is_applied_once_people_signed_for_its_commit(TestInstallation place)
             throws IOException {
         place.first();

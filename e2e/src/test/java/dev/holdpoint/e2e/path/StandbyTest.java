@@ -3,7 +3,6 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunLabels;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
 @AtThePlace
 final class StandbyTest {
     @Test
-    @OnlyInFull
     void the_next_reviews_come_from_pods_that_stood_by_and_each_worked_once(TestInstallation place) {
         place.first();
         List<String> worked = new ArrayList<>();

@@ -11,7 +11,6 @@ import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.state.StateRestoreCommand;
 import dev.holdpoint.e2e.cluster.ClientIdentity;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.docs.DocPage;
 import dev.holdpoint.e2e.install.Release;
 import io.fabric8.kubernetes.client.Config;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
  * A person restores an encrypted state and then undoes that, without the key and with no other permissions than those in
  * docs/operate/state-versions.md.
  */
-@OnlyInFull
 @AtThePlace
 final class StateRestoreOnClusterTest {
 

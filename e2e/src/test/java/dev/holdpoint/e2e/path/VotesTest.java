@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.VoteStatus;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,6 @@ final class VotesTest {
     private static final Duration LOOKS = Duration.ofSeconds(8);
 
     @Test
-    @OnlyInFull
     void one_sound_vote_stays_one_whatever_else_is_signed_and_a_reject_is_sticky(TestInstallation place) {
         place.first();
         place.ask(Asks.resource("contested"));
@@ -61,7 +59,6 @@ final class VotesTest {
     }
 
     @Test
-    @OnlyInFull
     void a_reject_is_overruled_by_more_people_than_the_quorum_who_then_sign_the_new_round(TestInstallation place) {
         place.first();
         Rosters.welcome(place, "dana", "eve");

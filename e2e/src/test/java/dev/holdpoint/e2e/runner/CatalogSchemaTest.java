@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +40,6 @@ class CatalogSchemaTest {
     }
 
     @ParameterizedTest
-    @EnabledIfSystemProperty(named = "holdpoint.full", matches = "true", disabledReason = "2 GB of providers: --full")
     @CsvSource({
         "aws, 6.46.0",
         "azuread, 3.8.0",

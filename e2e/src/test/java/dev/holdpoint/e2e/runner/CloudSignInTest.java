@@ -10,7 +10,6 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.e2e.aws.MotoAccount;
 import dev.holdpoint.e2e.aws.ProviderPackage;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.ports.PackageHash;
 import dev.holdpoint.ports.RunApi;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real AWS, Google and Azure AD providers sign in during a plan, against fake token services. */
-@OnlyInFull
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CloudSignInTest {
     private static final String POOL =

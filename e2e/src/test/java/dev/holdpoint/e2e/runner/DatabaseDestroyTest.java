@@ -19,7 +19,6 @@ import dev.holdpoint.api.TouchNeed;
 import dev.holdpoint.e2e.aws.AwsPackage;
 import dev.holdpoint.e2e.aws.MotoAccount;
 import dev.holdpoint.e2e.aws.ProviderPackage;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.ports.PackageHash;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real roles, gate, engine and AWS provider destroy a database in moto. */
-@OnlyInFull
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DatabaseDestroyTest {
     private static final String ADDRESS = "aws_db_instance.orders";

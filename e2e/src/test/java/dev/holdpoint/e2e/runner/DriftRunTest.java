@@ -16,7 +16,6 @@ import dev.holdpoint.e2e.aws.FakeAws;
 import dev.holdpoint.e2e.aws.ProviderHash;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Daemons;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.RunKind;
@@ -69,7 +68,6 @@ final class DriftRunTest {
     private String endpoint;
 
     @Test
-    @OnlyInFull
     void an_edit_by_hand_is_reported_and_stays_until_an_approved_change_undoes_it() throws Exception {
         Cache cache = Cache.ofThisMachine();
         FakeAws.Search search = FakeAws.look(cache, new Progress(System.err, cache));

@@ -12,7 +12,6 @@ import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.e2e.aws.AwsPackage;
 import dev.holdpoint.e2e.aws.ProviderHash;
 import dev.holdpoint.e2e.aws.ProviderPackage;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
@@ -131,7 +130,6 @@ class ProviderRunTest {
 
     /** A program of hundreds of megabytes, which is hashed before each use. */
     @Test
-    @OnlyInFull
     void the_aws_provider_goes_the_same_way() throws Exception {
         Optional<ProviderPackage> found = AwsPackage.find();
         assumeTrue(found.isPresent(), AwsPackage.missing());

@@ -15,7 +15,6 @@ import dev.holdpoint.e2e.aws.ProviderPackage;
 import dev.holdpoint.e2e.cluster.Authority;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.OnlyInFull;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.git.ModuleServer;
 import dev.holdpoint.e2e.install.ExampleWebapp;
@@ -48,7 +47,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The tenth change of {@code examples/webapp}, with Terraform, the AWS provider and moto. The roles run in process, because the
  * approver's key must become 24 hours old. The review is saved as {@code e2e/target/review-10.md}.
  */
-@OnlyInFull
 @Timeout(value = 25, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class WebappDatabaseRemovalTest {
     private static final Path ROOT = Path.of(System.getProperty("holdpoint.root"));

@@ -4,13 +4,13 @@ import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
-/** Keeps the tests of {@code -Dholdpoint.suite=NAME}. The others are removed at discovery, so they do not count as skipped. */
+/** Keeps the tests of the suite that the POM selects. The others are removed at discovery, so they do not count as skipped. */
 public final class SuiteFilter implements PostDiscoveryFilter {
     private final String suite;
     private final SuiteList list;
 
     public SuiteFilter() {
-        this(System.getProperty("holdpoint.suite", ""));
+        this(System.getProperty("e2e.suite", ""));
     }
 
     SuiteFilter(String suite) {

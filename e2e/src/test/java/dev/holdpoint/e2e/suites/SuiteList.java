@@ -13,11 +13,12 @@ record SuiteList(List<Entry> entries) {
     static final List<String> DEFAULT_RUN = List.of("fast", "default");
 
     /** From the smallest dependency to the largest. */
-    static final List<String> NEEDS = List.of("nothing", "engine", "mock-cloud", "gitea", "api-server", "pods");
+    static final List<String> NEEDS =
+            List.of("nothing", "tools", "engine", "mock-cloud", "gitea", "api-server", "pods");
 
     record Entry(String suite, String needs, Pattern pattern) {
         boolean matches(TestMethod test) {
-            return pattern.matcher(test.name()).matches() && !(DEFAULT_RUN.contains(suite) && test.isLong());
+            return pattern.matcher(test.name()).matches();
         }
     }
 

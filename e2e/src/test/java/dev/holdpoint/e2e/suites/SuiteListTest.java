@@ -7,6 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectPacka
 import dev.holdpoint.e2e.cluster.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,21 +68,46 @@ class SuiteListTest {
                         .collect(Collectors.joining()));
     }
 
-    /** Otherwise a renamed test would silently leave the default run. */
+    /** Otherwise a renamed test would silently leave CI. */
     @Test
     void every_pattern_of_the_default_run_matches_a_test() {
         assertThat(LIST.entries())
-                .filteredOn(entry -> SuiteList.DEFAULT_RUN.contains(entry.suite()))
+                .filteredOn(entry -> SuiteList.DEFAULT_RUN.contains(entry.suite())
+                        || entry.suite().equals("integration"))
                 .allMatch(entry -> ALL.stream().anyMatch(entry::matches));
     }
 
     @Test
     void the_default_stage_has_the_attacks_and_the_journey_but_no_fast_or_long_test() {
         assertThat(discover("default"))
-                .noneMatch(TestMethod::isLong)
                 .extracting(test -> test.type().getSimpleName())
-                .contains("ApiProfileTest", "ForgedPlanTest", "KubeStateStoreTest", "FirstPullRequestTest")
-                .doesNotContain("SuiteListTest", "StaticProfileTest", "MutantsTest", "StackInputsRunTest");
+                .contains("ApiProfileTest", "MainPathTest")
+                .doesNotContain("SuiteListTest", "FirstPullRequestTest", "MutantsTest");
+        assertThat(discover("integration"))
+                .noneMatch(SuiteListTest::runsByDefault)
+                .extracting(test -> test.type().getSimpleName())
+                .contains("ForgedPlanTest", "KubeStateStoreTest", "FirstPullRequestTest")
+                .doesNotContain("StaticProfileTest", "MutantsTest", "StackInputsRunTest");
+    }
+
+    @Test
+    void the_default_run_needs_no_root() {
+        assertThat(LIST.entries())
+                .filteredOn(entry -> SuiteList.DEFAULT_RUN.contains(entry.suite()))
+                .noneMatch(entry -> entry.needs().equals("pods"));
+    }
+
+    @Test
+    void without_a_conda_client_programs_are_compiled_only_on_request() {
+        ToolsCondition condition = new ToolsCondition();
+        for (TestMethod test : ALL.stream().filter(SuiteListTest::runsByDefault).toList()) {
+            var methods = ToolsCondition.testsOf(test.type());
+            assertThat(condition.skips(Map.of(), test.type(), methods))
+                    .as(test.name())
+                    .isEqualTo(LIST.runs("default", test));
+            assertThat(condition.skips(Map.of("HOLDPOINT_TOOLS", "go"), test.type(), methods))
+                    .isFalse();
+        }
     }
 
     @Test
@@ -89,7 +115,7 @@ class SuiteListTest {
         assertThat(ALL)
                 .filteredOn(test -> test.name().startsWith("attacks/RulesTakenAwayTest#"))
                 .isNotEmpty()
-                .allMatch(test -> LIST.runs("default", test) && LIST.runs("admission", test));
+                .allMatch(test -> LIST.runs("integration", test) && LIST.runs("admission", test));
     }
 
     @Test
@@ -124,12 +150,21 @@ class SuiteListTest {
                 .collect(Collectors.toMap(
                         test -> test.type().getSimpleName(), SuiteListTest::runsByDefault, Boolean::logicalOr));
 
-        // A class outside e2e always runs by default.
+        try (Stream<Path> files = Files.walk(SuiteList.ROOT.resolve("operator"))) {
+            for (Path file :
+                    files.filter(it -> it.toString().endsWith("Test.java")).toList()) {
+                byDefault.merge(
+                        file.getFileName().toString().replace(".java", ""),
+                        !Files.readString(file).contains("\n@Tag(\"slow\")"),
+                        Boolean::logicalOr);
+            }
+        }
+
         assertThat(cells)
                 .isNotEmpty()
                 .allSatisfy(cell -> assertThat(named.matcher(cell).results())
                         .isNotEmpty()
-                        .allMatch(name -> byDefault.getOrDefault(name.group(), true)));
+                        .allMatch(name -> byDefault.getOrDefault(name.group(), false)));
     }
 
     @Test

@@ -4,7 +4,6 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -21,12 +20,6 @@ record TestMethod(Class<?> type, Method method) {
     String name() {
         return type.getNestHost().getName().replace("dev.holdpoint.e2e.", "").replace('.', '/') + "#"
                 + method.getName();
-    }
-
-    /** Whether the test has the condition of {@code @OnlyInFull}. */
-    boolean isLong() {
-        return annotations(EnabledIfSystemProperty.class)
-                .anyMatch(condition -> condition.named().equals("holdpoint.full"));
     }
 
     <A extends Annotation> Stream<A> annotations(Class<A> repeatable) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A real plan with secrets in it, on its way through both roles: none of them is in Git (branch, review, ledger), on an object
  * that people may read (status, conditions, Events), or in a log.
  */
-@Tag("slow")
+@Tag("promise")
 class PlantedSecretsTest {
     @TempDir
     private Path folder;

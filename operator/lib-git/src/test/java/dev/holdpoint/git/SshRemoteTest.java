@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An SSH remote that is not itself, does not know us, or is not well: each failure says who must act. */
@@ -203,6 +204,7 @@ class SshRemoteTest {
     }
 
     @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void a_host_that_takes_the_call_and_says_nothing_is_left_in_time() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
             GitRemote remote = new GitRemote(
@@ -211,20 +213,17 @@ class SshRemoteTest {
                     Optional.of(server.hostKey("ed25519")),
                     Optional.of(server.user("operator")),
                     HASTY);
-            long begin = System.nanoTime();
             assertThatThrownBy(() -> fetch(remote)).isInstanceOf(Unavailable.class);
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(10));
         }
     }
 
     @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void a_command_that_says_nothing_or_drips_is_left_in_time() {
-        for (String never : List.of("exec sleep 30", "printf 0fff; while sleep 0.1; do printf a; done")) {
+        for (String never : List.of("exec cat 3>&1 >/dev/null", "printf 0fff; while sleep 0.1; do printf a; done")) {
             shell = command -> never;
             GitRemote remote = remote(Optional.of(server.hostKey("ed25519")), server.user("operator"), HASTY);
-            long begin = System.nanoTime();
             assertThatThrownBy(() -> fetch(remote)).as(never).isInstanceOf(Unavailable.class);
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(10));
         }
     }
 

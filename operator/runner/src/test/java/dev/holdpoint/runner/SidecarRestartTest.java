@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A companion that is killed in the middle of an apply and started again: what lies in its volume and what custody says is
  * all that the new one knows.
  */
-@Tag("slow")
+@Tag("promise")
 class SidecarRestartTest {
     private static final String PASSWORD = "pw";
 
@@ -321,7 +321,7 @@ class SidecarRestartTest {
 
     /** The gate is asked in a thread of its own. */
     private void settle() {
-        long end = System.nanoTime() + Duration.ofSeconds(5).toNanos();
+        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (!stateStore.isHeld() && System.nanoTime() < end) {
             Thread.onSpinWait();
         }

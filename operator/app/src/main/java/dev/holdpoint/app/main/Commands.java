@@ -88,7 +88,9 @@ final class Commands {
             "demo",
             List.of("--estate", "--fast", "--name", "--record"),
             "test",
-            List.of("--fast", "--full", "--list-suites", "--only", "--suite"),
+            List.of("--fast", "--full", "--integration", "--list-suites", "--only", "--suite"),
+            "lint",
+            List.of(),
             "dev",
             List.of("up", "down", "status", "image"),
             "dist",
@@ -202,6 +204,7 @@ final class Commands {
 
         list(Group.DEVELOP, "demo", "Runs the demo on a local cluster.", () -> new CloneOnly());
         list(Group.DEVELOP, "test", "Runs the tests; --fast needs no cluster.", () -> new CloneOnly());
+        list(Group.DEVELOP, "lint", "Checks the format, and runs Error Prone.", () -> new CloneOnly());
         list(Group.DEVELOP, "dev", "The local cluster: up, down, status.", () -> new CloneOnly());
         list(Group.DEVELOP, "dist", "Builds a release: CLI archive, image, chart, SBOM.", () -> new CloneOnly());
 

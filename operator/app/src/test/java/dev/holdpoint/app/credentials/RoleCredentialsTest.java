@@ -221,7 +221,20 @@ class RoleCredentialsTest {
 
     @Test
     void a_github_app_is_kept_until_its_settings_change_and_needs_no_reader() throws IOException {
-        Processes.must(folder, "openssl", "genrsa", "-out", "shop.github-app-private-key", "2048");
+        Processes.must(
+                folder,
+                "ssh-keygen",
+                "-q",
+                "-t",
+                "rsa",
+                "-b",
+                "2048",
+                "-m",
+                "PEM",
+                "-N",
+                "",
+                "-f",
+                "shop.github-app-private-key");
         write("shop.url", SHOP, "shop.github-app-id", "7");
         RoleCredentials credentials = operator();
         credentials.checkAtStart();

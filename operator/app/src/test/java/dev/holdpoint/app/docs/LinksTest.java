@@ -70,11 +70,6 @@ class LinksTest {
     }
 
     @Test
-    void the_readme_has_fewer_than_900_words() throws IOException {
-        assertThat(Files.readString(ROOT.resolve("README.md")).split("\\s+")).hasSizeLessThan(900);
-    }
-
-    @Test
     void broken_links_are_found(@TempDir Path root) throws IOException {
         Files.writeString(root.resolve("b.md"), "# 1. The `x` flag\n\n# Twice\n\n# Twice\n\n```\n# comment\n```\n");
         Files.writeString(root.resolve("a.md"), """

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.review.scan.StaticScan;
-import dev.holdpoint.testing.TimeLimit;
 import dev.holdpoint.testing.Tries;
+import dev.holdpoint.testing.WorkLimit;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
@@ -83,7 +83,7 @@ class ConfigurationFuzzTest {
         if (text.length() > SHORTEST
                 && FORBIDDEN.matcher(text).find()
                 && Tree.read(List.of(entry)) instanceof Tree.Reading.Sound(Tree tree)) {
-            assertThat(TimeLimit.within(() -> StaticScan.withoutStack(tree)).refused())
+            assertThat(WorkLimit.within(() -> StaticScan.withoutStack(tree)).refused())
                     .as(text)
                     .isNotEmpty()
                     .allSatisfy(finding -> assertThat(finding.file()).isNotEmpty());

@@ -10,7 +10,7 @@ import dev.holdpoint.review.text.Corpus;
 import dev.holdpoint.review.text.PlanSummary;
 import dev.holdpoint.review.text.Review;
 import dev.holdpoint.review.text.ReviewModel;
-import dev.holdpoint.testing.TimeLimit;
+import dev.holdpoint.testing.WorkLimit;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -76,13 +76,13 @@ class HostileTextTest {
     }
 
     /**
-     * @param inputs see {@link TimeLimit#within(int, java.util.concurrent.Callable)}
+     * @param inputs see {@link WorkLimit#within(int, java.util.concurrent.Callable)}
      * @param secret that must not be in the review
      */
     private static List<Finding> written(int inputs, List<String> changes, String secret) {
         String plan = "{\"format_version\": \"1.2\", \"terraform_version\": \"1.11.4\", \"errored\": false,"
                 + " \"resource_changes\": [" + String.join(",", changes) + "]}";
-        return TimeLimit.within(inputs, () -> {
+        return WorkLimit.within(inputs, () -> {
             ReviewModel model = Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty());
             assertThat(Review.of(model)).hasSizeLessThanOrEqualTo(Review.LIMIT).doesNotContain(secret);
             assertThat(PlanSummary.of(model)).isNotEmpty();
@@ -207,7 +207,7 @@ class HostileTextTest {
         Letters letters = new Letters(1L << 30);
         InputStream plan =
                 new SequenceInputStream(new ByteArrayInputStream(head.getBytes(StandardCharsets.UTF_8)), letters);
-        assertThat(TimeLimit.within(Math.ceilDiv(megabytes, 64), () -> PlanJson.read(plan)))
+        assertThat(WorkLimit.within(Math.ceilDiv(megabytes, 64), () -> PlanJson.read(plan)))
                 .isInstanceOf(PlanReading.Unreadable.class);
         assertThat(letters.read).isLessThanOrEqualTo((megabytes + 1L) << 20);
     }

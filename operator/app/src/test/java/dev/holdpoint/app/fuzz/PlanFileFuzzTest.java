@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.review.derive.Formats.PlanFileReading;
 import dev.holdpoint.review.engine.EngineFormats;
-import dev.holdpoint.testing.TimeLimit;
 import dev.holdpoint.testing.Tries;
+import dev.holdpoint.testing.WorkLimit;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,7 +55,7 @@ class PlanFileFuzzTest {
     }
 
     private static PlanFileReading ours(byte[] file) {
-        return TimeLimit.within(() -> new EngineFormats().planFile(file, ""));
+        return WorkLimit.within(() -> new EngineFormats().planFile(file, ""));
     }
 
     /** Lengths stand before all that a message holds: only bytes that are written over reach what lies deep in it. */
@@ -82,7 +82,7 @@ class PlanFileFuzzTest {
         forged.put(name, spoiled(name, real.get(name), random));
         byte[] file = zip(forged);
 
-        TimeLimit.within(() -> EngineFormats.foreignPlanFile(file, ""));
+        WorkLimit.within(() -> EngineFormats.foreignPlanFile(file, ""));
         PlanFileReading reading = ours(file);
         if (name.endsWith(".tf") && !Arrays.equals(forged.get(name), real.get(name))) {
             assertThat(reading).as("another " + name + " is seen").isNotEqualTo(ours(zip(real)));

@@ -6,8 +6,8 @@ import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.review.text.Corpus;
-import dev.holdpoint.testing.TimeLimit;
 import dev.holdpoint.testing.Tries;
+import dev.holdpoint.testing.WorkLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +65,7 @@ class PlanFuzzTest {
         Path file = Files.createTempFile("spoiled", ".json");
         try {
             Files.write(file, plan);
-            return TimeLimit.within(() -> Cli.run(new CheckCommand(), file.toString(), "-o", format));
+            return WorkLimit.within(() -> Cli.run(new CheckCommand(), file.toString(), "-o", format));
         } finally {
             Files.delete(file);
         }

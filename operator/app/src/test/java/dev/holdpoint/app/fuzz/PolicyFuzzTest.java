@@ -8,8 +8,8 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.review.text.Corpus;
 import dev.holdpoint.review.text.ReviewModel;
-import dev.holdpoint.testing.TimeLimit;
 import dev.holdpoint.testing.Tries;
+import dev.holdpoint.testing.WorkLimit;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ class PolicyFuzzTest {
                    "after": {"name": "x", "policy": POLICY}, "after_unknown": {}}}]}
                 """.replace("POLICY", JSON.writeValueAsString(policy));
         ReviewModel model =
-                TimeLimit.within(() -> Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty()));
+                WorkLimit.within(() -> Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty()));
         return model.verdict().findings().stream()
                 .filter(finding -> finding.severity() != Severity.NOTE)
                 .map(Finding::rule)

@@ -8,8 +8,8 @@ import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.cli.settings.SettingsVerifyCommand;
-import dev.holdpoint.testing.TimeLimit;
 import dev.holdpoint.testing.Tries;
+import dev.holdpoint.testing.WorkLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -118,11 +118,11 @@ class SettingsFuzzTest {
         Path roster = Files.writeString(Files.createTempFile("roster", ".yaml"), demo("10-roster.yaml"));
         try {
             Files.write(file, text.getBytes(StandardCharsets.UTF_8));
-            Cli verified = TimeLimit.within(
+            Cli verified = WorkLimit.within(
                     () -> Cli.run(new SettingsVerifyCommand(), "-f", file.toString(), "--roster", roster.toString()));
             assertThat(verified.exit()).as(text + "\n" + verified.output()).isIn(0, 2, 4);
             if (!option.equals("--roster")) {
-                Cli checked = TimeLimit.within(() -> Cli.run(new CheckCommand(), PLAN, option, file.toString()));
+                Cli checked = WorkLimit.within(() -> Cli.run(new CheckCommand(), PLAN, option, file.toString()));
                 assertThat(checked.exit()).as(text + "\n" + checked.output()).isIn(0, 2, 3, 4);
                 if (checked.exit() != Exit.BAD_INPUT) {
                     assertThat(CrdOracle.objections(new YAMLMapper().readTree(text)))

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.check.ReviewCommand;
-import dev.holdpoint.testing.TimeLimit;
 import dev.holdpoint.testing.Tries;
+import dev.holdpoint.testing.WorkLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ class SwollenPlansTest {
     private void review(Swollen place, Swollen.Before before, int times) {
         try {
             Path file = Files.write(folder.resolve("plan.json"), place.plan(times * BYTES, before));
-            Cli said = TimeLimit.within(times, () -> Cli.run(new ReviewCommand(), file.toString()));
+            Cli said = WorkLimit.within(times, () -> Cli.run(new ReviewCommand(), file.toString()));
             assertThat(said.exit()).as(place + ": " + said.output()).isIn(Exit.HUMANS, Exit.REFUSED);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -74,7 +74,7 @@ final class CommandsTest {
         assertThat(completed(script, "holdpoint", "check", "--pol")).containsExactly("--policy");
         assertThat(completed(script, "holdpoint", "settings", "")).contains("sign", "verify");
         assertThat(completed(script, "holdpoint", "test", "--"))
-                .containsExactly("--fast", "--full", "--list-suites", "--only", "--suite");
+                .containsExactly("--fast", "--full", "--integration", "--list-suites", "--only", "--suite");
     }
 
     /** What bash offers after these words, of which the last is being typed. */

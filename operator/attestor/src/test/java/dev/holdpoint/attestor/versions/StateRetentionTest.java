@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The attestor marks and retention deletes, with real signed settings, ledger and copies. */
-@Tag("slow")
+@Tag("promise")
 final class StateRetentionTest {
     private final Cipher cipher = HybridCipher.of(CipherKeys.OPENSSL, CipherKeys.PUBLIC);
     private final MemoryCopyStore bucket = new MemoryCopyStore();

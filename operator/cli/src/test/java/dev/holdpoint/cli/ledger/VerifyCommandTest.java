@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("promise")
 class VerifyCommandTest {
     private static final String SOON = "2026-12-01T00:00:00Z";
 

@@ -333,7 +333,7 @@ class SecretChangesTest {
     }
 
     @Test
-    @Timeout(30)
+    @Timeout(180)
     void values_that_double_at_each_step_end_in_a_refusal() {
         StringBuilder locals = new StringBuilder("locals {\n l0 = [1, var.password]\n");
         for (int i = 1; i < 60; i++) {

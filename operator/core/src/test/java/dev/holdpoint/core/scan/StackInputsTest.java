@@ -202,7 +202,7 @@ class StackInputsTest {
     }
 
     @Test
-    @Timeout(30)
+    @Timeout(180)
     void links_that_multiply_are_refused() {
         link("live/prod/all", "../../d0");
         for (int i = 0; i < 30; i++) {

@@ -53,7 +53,11 @@ public final class CatalogBuild {
             copy(file, lines);
         }
         Path classes = Files.createDirectories(Path.of(args[1]));
-        Files.writeString(classes.resolve(LINES.substring(1)), lines);
+        Path target = classes.resolve(LINES.substring(1));
+        // A newer file would make Maven compile every module after this one again.
+        if (!Files.exists(target) || !Files.readString(target).contentEquals(lines)) {
+            Files.writeString(target, lines);
+        }
     }
 
     /** @throws IllegalArgumentException on an unknown field or word, with the place */

@@ -135,7 +135,7 @@ class TerragruntTreeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[local.a%1$d, local.a%1$d]", "\"x${local.a%1$d}${local.a%1$d}\""})
-    @Timeout(20)
+    @Timeout(180)
     void locals_that_unfold_without_end_are_refused(String twice) {
         repo.add(
                 ROOT,

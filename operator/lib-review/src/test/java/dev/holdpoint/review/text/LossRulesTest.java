@@ -12,7 +12,7 @@ import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.engine.PlanJson;
-import dev.holdpoint.testing.TimeLimit;
+import dev.holdpoint.testing.WorkLimit;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +129,7 @@ class LossRulesTest {
                 {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
                  {"address": "terraform_data.x", "mode": "managed", "type": "terraform_data", "name": "x",
                   "change": {"actions": ["update"], "before": {"input": [%s]}, "after": {"input": [%s]}}}]}""".formatted(numbers(0), numbers(100_000));
-        assertThat(TimeLimit.within(() -> rules(json.getBytes(StandardCharsets.UTF_8), List.of())))
+        assertThat(WorkLimit.within(() -> rules(json.getBytes(StandardCharsets.UTF_8), List.of())))
                 .isEmpty();
     }
 

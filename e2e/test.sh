@@ -1,0 +1,217 @@
+# `./holdpoint test` and `./holdpoint lint`; the launcher sources this file. pom.xml and e2e/suites.txt select the tests.
+
+test_help() {
+  cat <<'EOF'
+Usage: holdpoint test [-h] [--fast | --integration | --suite NAME | --full |
+                      --only GLOB]
+Checks the format, and tests every promise, the path from a change to its merge,
+and the attacks on a real API server. Needs Git, OpenSSH and a conda client, but
+not root. A test that this machine cannot run is skipped with the reason; with
+CI=true it fails the run.
+      --fast        Only the quick tests that need no server, with a tenth of
+                      the fuzz inputs and no format check.
+      --integration The other tests that CI runs. The journey on pods needs
+                      root on a disposable Linux machine.
+      --suite NAME  One suite of long tests.
+      --list-suites Print the names of the suites.
+      --full        Every suite, which takes hours. Started again on the same
+                      commit, it leaves out the suites that passed.
+      --only GLOB   Only the test classes whose names match, long tests included,
+                      with no format check. Examples: MainJobTest,
+                      'Kube*Test', 'policies/*', 'CorpusTest,QueueTest',
+                      'VotesTest#a_reject*' (methods).
+  -h, --help        Show this help message and exit.
+Exit codes: 0 every test passed or was skipped; 1 one failed or nothing ran;
+2 bad input; 6 something is missing on this machine.
+EOF
+}
+
+# On a cluster of its own, so that a demo which somebody left running stays as it is.
+play_demo() {
+  local held=true
+  say "playing the demo first"
+  (run_e2e demo --name=full --estate=plain) || held=false
+  (run_e2e dev down --name=full)
+  "$held" || { say "the demo failed; no test of its suite was run"; return 1; }
+}
+
+list_suites() {
+  echo default
+  awk '/^[a-z]/ && $1 !~ /^(fast|default|manual)$/ { print $1 }' "$here/e2e/suites.txt" | sort -u
+}
+
+# The folder where --full records the suites that passed on this commit. Empty if something is not committed.
+passed_folder() {
+  local tree
+  [ -z "$(git -C "$here" status --porcelain 2>&1)" ] && tree="$(git -C "$here" rev-parse 'HEAD^{tree}')" || return 0
+  mkdir -p "$cache/passed/$tree"
+  find "$cache/passed" -mindepth 1 -maxdepth 1 ! -name "$tree" -mtime +30 -exec rm -r {} +
+  printf '%s' "$cache/passed/$tree"
+}
+
+# Prints each module, a count of classes every 20 seconds, each class of e2e, and each failure with its message.
+test_progress() {
+  local line classes=0 next=0 quoted=0
+  while IFS= read -r line; do
+    case "$line" in
+      '[INFO] Building '*']') build_progress <<<"$line" ;;
+      '[INFO] Running '*)
+        classes=$((classes + 1))
+        [[ "$SECONDS" -ge "$next" || "$line" == *.e2e.* ]] || continue
+        next=$((SECONDS + 20))
+        say "class $classes: ${line##*dev.holdpoint.} ($SECONDS s)"
+        ;;
+      '[ERROR] '*'<<< '*) printf '%s\n' "$line"; quoted=20 ;;
+      '['[A-Z]*'] '*) quoted=0 ;;
+      *) [ "$quoted" = 0 ] || { printf '%s\n' "$line"; quoted=$((quoted - 1)); } ;;
+    esac
+  done
+}
+
+# One failed test hides no other module's; the summary decides. A test process that dies still ends the build.
+play() {
+  mvn -B -ntp -fae -T2 -Dmaven.test.failure.ignore=true -f "$here/pom.xml" "$@" 2>&1 | tee -a "$here/target/test.log" | test_progress
+}
+
+# Takes PROGRAM from the conda-forge package NAME VERSION unless it is on the PATH. Without it, its tests are skipped.
+provide() {
+  if ! command -v "$1" >/dev/null && conda_install "$2" "$3"; then export PATH="$PATH:$cache/tools/conda/$2-$3/bin"; fi
+}
+
+provide_test_tools() {
+  provide terraform terraform 1.11
+  provide gpg gnupg 2.4
+  provide npm nodejs 22
+  provide python3 python 3.12
+}
+
+play_suite() {
+  case "$1" in
+    default) play verify ;;
+    fast) play test -Dholdpoint.quick -Dholdpoint.suite=fast ;;
+    integration) play verify -Dholdpoint.quick -Dholdpoint.suite=integration ;;
+    *) { [ "$1" != demo ] || play_demo; } && play verify -Dholdpoint.quick -Dholdpoint.full=true -Dholdpoint.suite="$1" ;;
+  esac
+}
+
+# Runs a play_ function, and sums up the reports that it wrote.
+summarized() {
+  local status=0
+  find "$here" -path '*/target/surefire-reports/*' -name 'TEST-*.xml' -delete
+  rm -f "$here/e2e/target/crash-report.md"
+  mkdir -p "$here/target"
+  : >"$here/target/test.log"
+  "$@" || status=$?
+  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$here/e2e/src/main/java/dev/holdpoint/e2e/dev/TestSummary.java" "$here" "$status"
+}
+
+play_all() {
+  local passed suite log result results=() status=0
+  passed="$(passed_folder)"
+  [ -n "$passed" ] || say "something is not committed, so this run cannot be resumed"
+  mkdir -p "$here/target/suites"
+  for suite in $(list_suites); do
+    if [ -n "$passed" ] && [ -e "$passed/$suite" ]; then
+      results+=("$suite: passed earlier on this commit")
+      continue
+    fi
+    say "running the suite $suite"
+    log="$here/target/suites/$suite.log"
+    summarized play_suite "$suite" | tee "$log" || status=1
+    result="$(tail -n 1 "$log")"
+    results+=("$suite: $result ($log)")
+    if [ -n "$passed" ] && [[ "$result" == *' 0 failed, 0 skipped' ]]; then touch "$passed/$suite"; fi
+  done
+  printf '%s\n' "${results[@]}"
+  return "$status"
+}
+
+# The test sources that one GLOB names, as Surefire would match them.
+test_sources() {
+  local glob="${1%%#*}"
+  find "$here"/operator/*/src/test/java "$here/e2e/src/test/java" -name '*Test.java' -path "*/${glob%.java}.java"
+}
+
+# Builds only the modules with a match and their dependencies, and the jar only for e2e, whose clusters run it.
+play_only() {
+  local globs glob found class methods selected=() modules=() phase=test
+  IFS=, read -ra globs <<<"$1"
+  for glob in "${globs[@]}"; do
+    methods="${glob#"${glob%%#*}"}"
+    while read -r found; do
+      class="${found#*/src/test/java/}"
+      selected+=("${class%.java}$methods")
+      found="${found#"$here"/}"
+      modules+=("${found%%/src/test/java/*}")
+      case "$found" in e2e/*) phase=verify ;; esac
+    done < <(test_sources "$glob")
+  done
+  play "$phase" -pl "$(IFS=,; echo "${modules[*]}")" -am -Dholdpoint.quick -Dholdpoint.full=true \
+    -Dtest="$(IFS=,; echo "${selected[*]}")"
+}
+
+check_globs() {
+  local globs glob
+  IFS=, read -ra globs <<<"$1"
+  for glob in "${globs[@]}"; do
+    [ -z "$(test_sources "$glob")" ] || continue
+    say "no test class matches '$glob'; give a class name such as MainJobTest, or a quoted glob such as 'Kube*Test'"
+    exit 2
+  done
+}
+
+check_suite() {
+  local suite
+  for suite in fast $(list_suites); do
+    [ "$suite" != "$1" ] || return 0
+  done
+  say "no suite is named '$1'; the suites are: $(list_suites | xargs)"
+  exit 2
+}
+
+run_test() {
+  local mode=default
+  if asks_for_help "$@"; then
+    test_help
+    return
+  fi
+  case "$#:${1:-}" in
+    0:) ;;
+    1:--fast | 1:--full | 1:--integration) mode="${1#--}" ;;
+    1:--only=?*) mode=only; set -- --only "${1#*=}" ;;
+    2:--only) mode=only ;;
+    1:--suite=?*) mode="${1#*=}"; check_suite "$mode" ;;
+    2:--suite) mode="$2"; check_suite "$mode" ;;
+    1:--list-suites) list_suites; return ;;
+    *) say "test takes --fast, --full, --only GLOB (in quotes), --integration, --suite NAME, --list-suites or nothing, found: $*"; exit 2 ;;
+  esac
+  [ "$mode" != only ] || check_globs "${2:-,}"
+  case "$mode" in
+    default | fast) no_system_packages=yes ;;
+    *) provide_test_tools ;;
+  esac
+  find_jdk
+  find_maven
+  find_git
+  command -v ssh-keygen >/dev/null || need "ssh-keygen is needed; install OpenSSH (Debian: apt-get install openssh-client)"
+  say "running tests ($mode); the whole log is $here/target/test.log"
+  case "$mode" in
+    full) play_all ;;
+    only) summarized play_only "$2" ;;
+    *) summarized play_suite "$mode" ;;
+  esac
+}
+
+run_lint() {
+  if asks_for_help "$@"; then
+    echo 'Usage: holdpoint lint [-h]'
+    echo 'Checks the format, and compiles all Java with Error Prone. Warnings are errors.'
+    return
+  fi
+  [ "$#" = 0 ] || { say "lint takes no arguments, found: $*"; exit 2; }
+  no_system_packages=yes
+  find_jdk
+  find_maven
+  mvn -B -ntp -fae -T2 -f "$here/pom.xml" -Plint test-compile 2>&1 | build_progress
+  say "lint passed ($SECONDS s)"
+}
