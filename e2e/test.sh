@@ -50,19 +50,20 @@ passed_folder() {
 }
 
 # Prints each module, a count of classes every 20 seconds, each class of e2e, and each failure with its message.
+# A line of Maven's can follow output that has no line end.
 test_progress() {
   local line classes=0 next=0 quoted=0
   while IFS= read -r line; do
     case "$line" in
       '[INFO] Building '*']') build_progress <<<"$line" ;;
-      '[INFO] Running '*)
+      *'[INFO] Running '*)
         classes=$((classes + 1))
         [[ "$SECONDS" -ge "$next" || "$line" == *.e2e.* ]] || continue
         next=$((SECONDS + 20))
         say "class $classes: ${line##*dev.holdpoint.} ($SECONDS s)"
         ;;
-      '[ERROR] '*'<<< '*) printf '%s\n' "$line"; quoted=20 ;;
-      '['[A-Z]*'] '*) quoted=0 ;;
+      *'[ERROR] '*'<<< '*) say "failed: ${line#*'[ERROR] '}"; quoted=20 ;;
+      *'[INFO] '*) quoted=0 ;;
       *) [ "$quoted" = 0 ] || { printf '%s\n' "$line"; quoted=$((quoted - 1)); } ;;
     esac
   done

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What stands between an approved plan and the lock. In this world the gate says go; each test spoils one thing of it. */
-@Tag("promise")
+@Tag("slow")
 class OrderGateTest {
     private static final byte[] OTHER = "{\"serial\": 9}".getBytes(StandardCharsets.UTF_8);
 
