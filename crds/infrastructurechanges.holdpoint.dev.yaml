@@ -109,6 +109,12 @@ spec:
                 maxLength: 8192
                 minLength: 1
                 type: string
+              refresh:
+                description: "Only: update the state and change no resource, as `-refresh-only` does; the edits are not merged. Skip: read no resource, as `-refresh=false` does; the plan may then only remove resources from the state."
+                enum:
+                - Only
+                - Skip
+                type: string
               replace:
                 description: "Addresses of resource instances to replace, as for `terraform plan -replace`. These replacements need no entry in intent."
                 items:
@@ -358,6 +364,15 @@ spec:
                 maxLength: 253
                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                 type: string
+              targets:
+                description: "Resources or modules to limit the plan to, as for `terraform plan -target`. The edits are not merged."
+                items:
+                  maxLength: 512
+                  type: string
+                maxItems: 32
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
               title:
                 description: One-line summary of the change.
                 maxLength: 200
@@ -836,6 +851,50 @@ spec:
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
+                  lifts:
+                    description: The lifts that this plan lacks. `holdpoint guard lift --for` signs them.
+                    items:
+                      properties:
+                        address:
+                          description: The address in the state.
+                          maxLength: 512
+                          type: string
+                        effects:
+                          description: The plan's effects on it.
+                          items:
+                            enum:
+                            - DeleteData
+                            - Destroy
+                            - Forget
+                            - Import
+                            - Move
+                            - Unprotect
+                            type: string
+                          maxItems: 6
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        guards:
+                          description: "The guards that cover it. If there is none, any guard of the stack can have the lift."
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        needsBackup:
+                          description: Whether the lift needs `backup` or `dataNotNeeded`.
+                          type: boolean
+                        resource:
+                          description: "Its identity in the cloud, or the state's serial if it has none that may be shown."
+                          maxLength: 1024
+                          type: string
+                        waits:
+                          description: Whether `dataNotNeeded` counts only after 24 hours.
+                          type: boolean
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   lineage:
                     description: Lineage of the state that the plan was made on; empty before the first apply.
                     maxLength: 64
@@ -1378,7 +1437,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: "holdpoint/F1: a change is immutable once created; set spec.withdrawal and create a new one"
-          rule: self.spec.title == oldSelf.spec.title && self.spec.reasoning == oldSelf.spec.reasoning && self.spec.stacks == oldSelf.spec.stacks && has(self.spec.baseBranch) == has(oldSelf.spec.baseBranch) && (!has(self.spec.baseBranch) || self.spec.baseBranch == oldSelf.spec.baseBranch) && self.spec.source == oldSelf.spec.source && has(self.spec.replace) == has(oldSelf.spec.replace) && (!has(self.spec.replace) || self.spec.replace == oldSelf.spec.replace) && has(self.spec.intent) == has(oldSelf.spec.intent) && (!has(self.spec.intent) || self.spec.intent == oldSelf.spec.intent) && self.spec.requester == oldSelf.spec.requester && has(self.spec.supersedes) == has(oldSelf.spec.supersedes) && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes) && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal) && self.spec.withdrawal == oldSelf.spec.withdrawal))
+          rule: self.spec.title == oldSelf.spec.title && self.spec.reasoning == oldSelf.spec.reasoning && self.spec.stacks == oldSelf.spec.stacks && has(self.spec.baseBranch) == has(oldSelf.spec.baseBranch) && (!has(self.spec.baseBranch) || self.spec.baseBranch == oldSelf.spec.baseBranch) && self.spec.source == oldSelf.spec.source && has(self.spec.replace) == has(oldSelf.spec.replace) && (!has(self.spec.replace) || self.spec.replace == oldSelf.spec.replace) && has(self.spec.targets) == has(oldSelf.spec.targets) && (!has(self.spec.targets) || self.spec.targets == oldSelf.spec.targets) && has(self.spec.refresh) == has(oldSelf.spec.refresh) && (!has(self.spec.refresh) || self.spec.refresh == oldSelf.spec.refresh) && has(self.spec.intent) == has(oldSelf.spec.intent) && (!has(self.spec.intent) || self.spec.intent == oldSelf.spec.intent) && self.spec.requester == oldSelf.spec.requester && has(self.spec.supersedes) == has(oldSelf.spec.supersedes) && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes) && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal) && self.spec.withdrawal == oldSelf.spec.withdrawal))
           reason: FieldValueForbidden
         - message: "holdpoint/F2: this phase does not follow the one before; Holdpoint itself moves a change, see its message"
           rule: "!has(self.status) || !has(self.status.phase) ? (!has(oldSelf.status) || !has(oldSelf.status.phase)) : (!has(oldSelf.status) || !has(oldSelf.status.phase)) ? self.status.phase == 'Pending' : self.status.phase == oldSelf.status.phase || self.status.phase in {'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Planning': ['AwaitingApproval', 'Reviewed', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Reviewed': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Applying': ['Applied', 'Failed'],'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': [], 'Merged': []}[oldSelf.status.phase]"

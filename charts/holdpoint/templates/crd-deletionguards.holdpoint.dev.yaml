@@ -73,7 +73,7 @@ spec:
                       minLength: 1
                       type: string
                     backup:
-                      description: "A tested backup. Required to destroy a resource that contains data, keys or secrets."
+                      description: "A tested backup. Required to destroy a resource that contains data, keys or secrets, unless `dataNotNeeded` is set."
                       properties:
                         copy:
                           description: "Where the backup is, such as the ARN of a snapshot or the URL of a dump."
@@ -100,6 +100,31 @@ spec:
                       - message: "holdpoint/S1: a copy is made before it is brought back; give both moments as they were"
                         rule: timestamp(self.taken) <= timestamp(self.restored)
                         reason: FieldValueForbidden
+                    dataNotNeeded:
+                      description: "States that no backup exists, and why the data is not needed. Requires `effects`, `resource` and the policy option `maintenance`."
+                      maxLength: 200
+                      minLength: 1
+                      type: string
+                    effects:
+                      description: "The only effects that the lift allows. With this and `resource`, the lift serves one apply. Destroy includes a replacement."
+                      items:
+                        enum:
+                        - DeleteData
+                        - Destroy
+                        - Forget
+                        - Import
+                        - Move
+                        - Unprotect
+                        type: string
+                      maxItems: 6
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    resource:
+                      description: "The only resource that the lift applies to, as `status.plan.lifts` of the refused change names it."
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
                     until:
                       description: "End of the lift, in RFC 3339. It ends seven days after this version came into force at the latest."
                       maxLength: 20

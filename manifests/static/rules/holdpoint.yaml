@@ -1152,7 +1152,7 @@ spec:
           - infrastructurechanges
         scope: '*'
   validations:
-    - expression: "!(oldObject.?status.?phase.orValue('') in ['Approved', 'Applying']) && (oldObject.?status.?phase.orValue('') != 'Applied' || oldObject.?status.?outcome.?merged.orValue('') != '')"
+    - expression: "!(oldObject.?status.?phase.orValue('') in ['Approved', 'Applying']) && (oldObject.?status.?phase.orValue('') != 'Applied' || oldObject.?status.?outcome.?merged.orValue('') != '' || ((oldObject.?spec.?targets.hasValue() || oldObject.?spec.?refresh.orValue('') == 'Only') && oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'Recorded' && c.status == 'True')))"
       message: "holdpoint/D8: this change is Approved or Applying, or Applied and not merged yet: its stack would wait for it for ever. Withdraw it (spec.withdrawal) or wait for its end; an applied one that cannot be merged is merged by hand"
       reason: Forbidden
     - expression: "!((request.userInfo.username == 'system:serviceaccount:holdpoint-system:retention' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())) || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'Recorded' && c.status == 'True')"

@@ -4,6 +4,7 @@ metadata:
   name: shop
 spec:
   version: 1
+  maintenance: true
   tiers:
     - {tier: None, approvals: 0, signedTags: 0, touch: NotRequired}
     - {tier: Low, approvals: 1, signedTags: 1, touch: NotRequired}

@@ -110,4 +110,29 @@ abstract class IntakeContract extends OnTriggeredStack {
                         && hosted.page(number).state() == PullRequestState.Merged);
         assertThat(filesOf("main")).contains(FILE).noneMatch(path -> path.startsWith(".holdpoint"));
     }
+
+    @Test
+    void after_a_targeted_apply_the_pull_request_stays_open_until_a_full_plan_is_applied() throws IOException {
+        install();
+        long number = open("dora");
+        nextChange();
+        hosted.comment("dora", number, "/holdpoint plan -target='terraform_data.alarm'");
+        assertThat(nextChange().getSpec().targets).containsExactly("terraform_data.alarm");
+        publish();
+        approveAs("carl");
+        apply(new ApplyOutcome.Applied(0, 0));
+
+        assertThat(shop.page().state()).isEqualTo(PullRequestState.Open);
+        assertThat(hosted.status(shop.page().headCommit())).contains(State.PENDING);
+        assertThat(shop.comment()).contains("The edits are not merged yet", "comment `/holdpoint plan`");
+        assertThat(filesOf("main")).doesNotContain(FILE);
+
+        hosted.comment("dora", number, "/holdpoint plan");
+        assertThat(nextChange().getSpec().targets).isNull();
+        publish();
+        approveAs("carl");
+        apply(new ApplyOutcome.Applied(0, 0));
+        settleUntil("the merge", () -> shop.page().state() == PullRequestState.Merged);
+        assertThat(filesOf("main")).contains(FILE);
+    }
 }

@@ -227,6 +227,13 @@ class IncidentTest {
                         json.toString(),
                         "--stack",
                         folder.resolve("stack.yaml").toString(),
+                        "--policy",
+                        Files.writeString(folder.resolve("policy.yaml"), """
+    apiVersion: holdpoint.dev/v1alpha1
+    kind: ChangePolicy
+    metadata: {name: production}
+    spec: {version: 1, maintenance: true}
+    """).toString(),
                         "--state",
                         base.resolve(STATE).toString(),
                         "--plan-file",

@@ -15,6 +15,7 @@ import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.PackageFiles;
+import dev.holdpoint.core.verdict.input.EarlierOrders;
 import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
@@ -191,6 +192,7 @@ final class PlayedStack {
                 change,
                 settings,
                 new GuardLifts(Map.of()),
+                EarlierOrders.UNKNOWN,
                 List.of(),
                 List.of(),
                 RosterNames.of(settings.roster(), change.getSpec().askedBy()),

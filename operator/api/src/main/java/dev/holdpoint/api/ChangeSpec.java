@@ -48,6 +48,16 @@ public final class ChangeSpec {
             + " replacements need no entry in intent.")
     public List<@Size(max = 512) String> replace;
 
+    @Size(min = 1, max = 32)
+    @JsonPropertyDescription(
+            "Resources or modules to limit the plan to, as for `terraform plan -target`. The edits are not merged.")
+    public List<@Size(max = 512) String> targets;
+
+    @JsonPropertyDescription(
+            "Only: update the state and change no resource, as `-refresh-only` does; the edits are not merged."
+                    + " Skip: read no resource, as `-refresh=false` does; the plan may then only remove resources from the state.")
+    public RefreshMode refresh;
+
     @JsonPropertyDescription(
             "The effects that the plan is expected to have. Without it, any delete, replace or forget is" + " refused.")
     public DeclaredIntent intent;
@@ -71,5 +81,10 @@ public final class ChangeSpec {
         return source.pullRequest == null || source.pullRequest.parent == null
                 ? requester
                 : source.pullRequest.parent.requester;
+    }
+
+    /** Whether the apply leaves part of the configuration out, so that the edits are not merged. */
+    public boolean appliesInPart() {
+        return (targets != null && !targets.isEmpty()) || refresh == RefreshMode.Only;
     }
 }

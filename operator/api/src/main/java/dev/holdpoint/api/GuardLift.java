@@ -6,6 +6,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import java.util.List;
 
 /** Lifts a guard for one thing, for a while. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -25,6 +26,22 @@ public final class GuardLift {
             "End of the lift, in RFC 3339. It ends seven days after this version came into force at the" + " latest.")
     public String until;
 
-    @JsonPropertyDescription("A tested backup. Required to destroy a resource that contains data, keys or secrets.")
+    @JsonPropertyDescription(
+            "A tested backup. Required to destroy a resource that contains data, keys or secrets, unless `dataNotNeeded` is set.")
     public BackupRecord backup;
+
+    @Size(min = 1, max = 6)
+    @JsonPropertyDescription(
+            "The only effects that the lift allows. With this and `resource`, the lift serves one apply. Destroy includes a replacement.")
+    public List<LiftEffectName> effects;
+
+    @Size(min = 1, max = 1024)
+    @JsonPropertyDescription(
+            "The only resource that the lift applies to, as `status.plan.lifts` of the refused change names it.")
+    public String resource;
+
+    @Size(min = 1, max = 200)
+    @JsonPropertyDescription(
+            "States that no backup exists, and why the data is not needed. Requires `effects`, `resource` and the policy option `maintenance`.")
+    public String dataNotNeeded;
 }

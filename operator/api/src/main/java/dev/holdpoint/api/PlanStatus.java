@@ -99,4 +99,8 @@ public final class PlanStatus {
     @Size(max = 40)
     @JsonPropertyDescription("When the round expires if it is undecided, in RFC 3339.")
     public String expires;
+
+    @Size(max = 64)
+    @JsonPropertyDescription("The lifts that this plan lacks. `holdpoint guard lift --for` signs them.")
+    public List<LiftStatus> lifts;
 }

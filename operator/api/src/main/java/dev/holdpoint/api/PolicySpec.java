@@ -31,6 +31,11 @@ public final class PolicySpec {
             "Tiers at which approvals are kept when a change is planned again with the same edits and effects: Low, Normal or both.")
     public List<KeptTier> keepApprovals;
 
+    @JsonPropertyDescription(
+            "Lets people approve harmless moves and imports, large removals and repairs, and lift a guard without a backup."
+                    + " Every policy of the stack must set it. See docs/changes/remove-move-repair.md.")
+    public Boolean maintenance;
+
     @JsonPropertyDescription("Limits on how much one plan may destroy.")
     public MassDestroySpec massDestroy;
 

@@ -62,7 +62,9 @@ class HeldElsewhereTest {
                                             var none,
                                             var review,
                                             var json,
-                                            var recovery)
+                                            var recovery,
+                                            var effects,
+                                            var lifts)
                             ? new Derived(verdict, quorum, cover, actions, imported, review, json, recovery)
                             : answer;
                 });

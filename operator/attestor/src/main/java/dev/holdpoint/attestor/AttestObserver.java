@@ -133,7 +133,7 @@ final class AttestObserver {
         facts.heldBack = context.pause();
         facts.endRecorded = context.hasEnded();
         // It was recorded because the merge was seen; the base may have moved on since.
-        facts.mergedSeen = context.hasEnded() || merged(context, round);
+        facts.mergedSeen = context.hasEnded() || context.change().getSpec().appliesInPart() || merged(context, round);
         facts.unmerged = facts.order.isPresent()
                 && new StateView(context.state()).unmerged().equals(facts.order);
         Optional<RoundJudge.Counted> late =

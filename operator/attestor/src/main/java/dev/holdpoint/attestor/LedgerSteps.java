@@ -1,6 +1,7 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
@@ -14,6 +15,7 @@ import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.VoteRecorded;
+import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Lister;
@@ -140,11 +142,18 @@ final class LedgerSteps {
                 Math.max(context.history().lastOrder(context.stack()), new StateView(context.state()).lastOrder()) + 1;
         Optional<AutoApproval> cover = counted.votes().cover();
         PlanApproved approved = PlanApproved.of(
-                Approval.of(granted.get()),
-                counted.poll(),
-                order,
-                seen.preview().orElseThrow().derived().review(),
-                cover);
+                        Approval.of(granted.get()),
+                        counted.poll(),
+                        order,
+                        seen.preview().orElseThrow().derived().review(),
+                        cover)
+                .with(seen.preview()
+                        .orElseThrow()
+                        .derived()
+                        .effects()
+                        .with(
+                                OrderEffects.Kind.PULL_REQUEST,
+                                pullRequest(context.change()).map(String::valueOf).stream()));
         for (ApplyHold hold : holds) {
             approved = hold.withEvidence(seen, approved);
         }
@@ -173,5 +182,11 @@ final class LedgerSteps {
 
     private Instant now() {
         return ports.clock().instant().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private static Optional<Long> pullRequest(InfrastructureChange change) {
+        return Optional.ofNullable(change.getSpec().source.pullRequest)
+                .map(it -> it.number)
+                .or(() -> Optional.ofNullable(change.getStatus().pullRequest).map(it -> it.number));
     }
 }

@@ -74,6 +74,9 @@ record StagingReport(AttestorObservation seen, StagingCheck check) {
             return " has not applied this content of " + StagingRemarks.names(missing)
                     + "; its last apply is the change " + last.change();
         }
+        if (last.approved().isPartial()) {
+            return " applied only some targets, in the change " + last.change();
+        }
         return last.result() == StackApply.Result.FAILED
                 ? " failed to apply the shared inputs, in the change " + last.change()
                 : " is applying the shared inputs, in the change " + last.change();

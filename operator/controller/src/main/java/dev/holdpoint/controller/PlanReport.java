@@ -4,17 +4,22 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Counts;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.LiftEffectName;
+import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.api.RefreshMode;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.check.LiftRequests;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.pullrequest.ShownPlan;
+import dev.holdpoint.review.derive.Lift;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
@@ -23,11 +28,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the plan of a round and its findings into a change's status. */
 final class PlanReport {
     static final int MAX_FINDINGS = 50;
     private static final int MAX_TEXT = 500;
+    private static final int MAX_LIFTS = 64;
+    private static final int MAX_GUARDS = 16;
     private static final String REQUESTER = "requester";
 
     private PlanReport() {}
@@ -63,6 +71,13 @@ final class PlanReport {
         plan.confirm = template.actions().destroys().isEmpty()
                 ? null
                 : template.actions().destroys();
+        plan.lifts = preview.derived().lifts().isEmpty()
+                ? null
+                : preview.derived().lifts().stream()
+                        .filter(it -> it.address().length() <= MAX_TEXT)
+                        .limit(MAX_LIFTS)
+                        .map(PlanReport::lift)
+                        .toList();
         plan.counts = counts(template.actions());
         plan.publishedAt = RoundDerivation.publishedAt(sources).toString();
         plan.expires = template.expires().toString();
@@ -74,6 +89,19 @@ final class PlanReport {
         status.summary = summary(sources.change(), template.actions());
         status.approvals = "0/" + plan.required;
         status.findings = findings(preview.derived().verdict().findings());
+    }
+
+    private static LiftStatus lift(LiftRequests.Request request) {
+        LiftStatus lift = new LiftStatus();
+        lift.address = request.address();
+        lift.guards = request.guards().stream().limit(MAX_GUARDS).toList();
+        lift.effects = Stream.of(LiftEffectName.values())
+                .filter(name -> request.scope().effects().contains(Lift.kind(name)))
+                .toList();
+        lift.resource = request.scope().resource();
+        lift.needsBackup = request.needsBackup();
+        lift.waits = request.waits();
+        return lift;
     }
 
     /** A refusal: of a verdict with all its findings, or of what made no plan possible. */
@@ -153,6 +181,7 @@ final class PlanReport {
     /** {@code +3 ~1 -0}; a replacement counts on both sides, a forgotten thing as gone. */
     private static String summary(InfrastructureChange change, ApprovalStatement.Actions a) {
         return switch (ChangeOperation.of(change)) {
+            case ChangeOperation.Apply() when change.getSpec().refresh == RefreshMode.Only -> "refresh only";
             case ChangeOperation.Apply() ->
                 "+" + (a.create() + a.replace()) + " ~" + a.update() + " -" + (a.delete() + a.replace() + a.forget());
             case ChangeOperation.Import(var state) -> "state import";

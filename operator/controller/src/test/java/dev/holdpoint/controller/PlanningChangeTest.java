@@ -6,6 +6,7 @@ import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
+import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
@@ -110,16 +111,16 @@ class PlanningChangeTest {
 
     @Test
     void edits_can_be_other_ones_only_where_a_branch_is_named() {
-        assertThat(seen().fixed()).as("inline").isTrue();
+        assertThat(seen().requested()).as("inline").isEqualTo(Requested.PROPOSAL);
 
         GitSource pushed = new GitSource();
         change.getSpec().source.files = null;
         change.getSpec().source.git = pushed;
         pushed.ref = "refs/heads/agents/more";
-        assertThat(seen().fixed()).as("a branch").isFalse();
+        assertThat(seen().requested()).as("a branch").isEqualTo(Requested.BRANCH);
 
         pushed.commit = "1".repeat(40);
-        assertThat(seen().fixed()).as("one commit of it").isTrue();
+        assertThat(seen().requested()).as("one commit of it").isEqualTo(Requested.PROPOSAL);
     }
 
     @Test

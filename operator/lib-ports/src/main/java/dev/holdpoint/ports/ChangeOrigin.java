@@ -5,6 +5,7 @@ import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.core.change.Requested;
 import java.util.List;
 
 /** Where a change's edits come from. The CRD admits at most one field of {@code spec.source}. */
@@ -36,5 +37,15 @@ public sealed interface ChangeOrigin {
             return new Branch(source.git);
         }
         return source.files != null ? new Files(source.files) : new Base();
+    }
+
+    default Requested requested() {
+        return switch (this) {
+            case Files files -> Requested.PROPOSAL;
+            case Base base -> Requested.PROPOSAL;
+            case Branch(var git) -> git.commit == null ? Requested.BRANCH : Requested.PROPOSAL;
+            case PullRequest(var pull) -> pull.parent == null ? Requested.PULL_REQUEST : Requested.PROPOSAL;
+            case Unapplied unapplied -> Requested.BASE_BRANCH;
+        };
     }
 }

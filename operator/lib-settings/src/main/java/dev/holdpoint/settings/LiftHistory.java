@@ -7,10 +7,13 @@ import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.OrderHistory;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.core.verdict.input.DataWaiver;
+import dev.holdpoint.core.verdict.input.LiftScope;
 import dev.holdpoint.core.verdict.input.TestedBackup;
 import dev.holdpoint.review.derive.Lift;
 import java.time.DateTimeException;
@@ -21,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reconstructs from the ledger since when a guard has been lifted for each address. A version that merely repeats a
@@ -28,12 +33,24 @@ import java.util.Optional;
  */
 public final class LiftHistory {
     /** A lift that nobody takes back ends by itself. */
-    public static final Duration LONGEST = Duration.ofDays(7);
+    public static final Duration LONGEST = OrderHistory.LONGEST_LIFT;
 
     private LiftHistory() {}
 
     /** As it was signed: with another copy it is another lift. */
-    private record Signed(String address, String until, Optional<TestedBackup> backup) {}
+    private record Signed(
+            String address,
+            String until,
+            Optional<TestedBackup> backup,
+            Optional<LiftScope> scope,
+            Optional<DataWaiver> waiver) {}
+
+    /** The guard's lifts, without those that an order has used up. */
+    public static List<Lift> unused(OrderHistory orders, DeletionGuard guard) {
+        return of(orders.history(), guard).stream()
+                .filter(lift -> !lift.isUsed(orders))
+                .toList();
+    }
 
     /** None while the ledger does not have the version that stands in the cluster. */
     public static List<Lift> of(History history, DeletionGuard guard) {
@@ -88,7 +105,23 @@ public final class LiftHistory {
         return new Signed(
                 Objects.requireNonNullElse(lift.address, ""),
                 Objects.requireNonNullElse(lift.until, ""),
-                Optional.ofNullable(lift.backup).map(LiftHistory::backup));
+                Optional.ofNullable(lift.backup).map(LiftHistory::backup),
+                scope(lift),
+                Optional.ofNullable(lift.dataNotNeeded)
+                        .filter(why -> !why.isBlank())
+                        .map(why -> new DataWaiver(why, false)));
+    }
+
+    /** A lift with only one of the two fields allows nothing. */
+    private static Optional<LiftScope> scope(GuardLift lift) {
+        return lift.effects == null && lift.resource == null
+                ? Optional.empty()
+                : Optional.of(new LiftScope(
+                        Stream.ofNullable(lift.effects)
+                                .flatMap(List::stream)
+                                .map(Lift::kind)
+                                .collect(Collectors.toSet()),
+                        Objects.requireNonNullElse(lift.resource, "")));
     }
 
     private static TestedBackup backup(BackupRecord signed) {
@@ -99,7 +132,13 @@ public final class LiftHistory {
     private static Lift lift(Signed signed, Instant since) {
         Instant most = since.plus(LONGEST);
         Instant until = moment(signed.until());
-        return new Lift(signed.address(), until.isBefore(most) ? until : most, since, signed.backup());
+        return new Lift(
+                signed.address(),
+                until.isBefore(most) ? until : most,
+                since,
+                signed.backup(),
+                signed.scope(),
+                signed.waiver());
     }
 
     /** What names no moment is long gone. */

@@ -63,7 +63,8 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
                 asked.stack(),
                 orEmpty(asked.expect()),
                 orEmpty(asked.replace()),
-                asked.reapply(),
+                ProposalRequest.scopeOf(orEmpty(asked.targets()), asked.refreshOnly(), asked.noRefresh()),
+                asked.reapply() || asked.refreshOnly(),
                 null,
                 true,
                 true);
@@ -83,6 +84,7 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
                 null,
                 orEmpty(asked.expect()),
                 orEmpty(asked.replace()),
+                ProposalRequest.scopeOf(orEmpty(asked.targets()), asked.refreshOnly(), asked.noRefresh()),
                 false,
                 null,
                 true,

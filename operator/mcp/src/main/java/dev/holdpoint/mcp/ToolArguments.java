@@ -15,6 +15,11 @@ final class ToolArguments {
                     + " delete:aws_instance=1. Effects: create, update, replace, delete, forget, import, move. Without this, a plan"
                     + " that deletes, replaces or forgets is refused. Once one effect is declared, all must be.";
     private static final String REPLACE = "Addresses of resources to replace, as for terraform plan -replace.";
+    private static final String TARGETS =
+            "For repairs: plan only these resources or modules. The edits are merged only after a revision without targets.";
+    private static final String REFRESH_ONLY = "Only update the stack's state from the cloud, and change no resource.";
+    private static final String NO_REFRESH =
+            "Read no resource. Only for removed blocks, when a provider cannot read their resources.";
     private static final String SECONDS = "How long to wait, in seconds. Default 30, at most 45.";
 
     private ToolArguments() {}
@@ -38,6 +43,9 @@ final class ToolArguments {
 
             @JsonPropertyDescription(EXPECT) List<String> expect,
             @JsonPropertyDescription(REPLACE) List<String> replace,
+            @JsonPropertyDescription(TARGETS) List<String> targets,
+            @JsonPropertyDescription(REFRESH_ONLY) boolean refreshOnly,
+            @JsonPropertyDescription(NO_REFRESH) boolean noRefresh,
 
             @JsonPropertyDescription("Propose no edits, and apply the base branch to the stack again to correct drift.")
             boolean reapply,
@@ -57,6 +65,9 @@ final class ToolArguments {
 
             @JsonPropertyDescription(EXPECT) List<String> expect,
             @JsonPropertyDescription(REPLACE) List<String> replace,
+            @JsonPropertyDescription(TARGETS) List<String> targets,
+            @JsonPropertyDescription(REFRESH_ONLY) boolean refreshOnly,
+            @JsonPropertyDescription(NO_REFRESH) boolean noRefresh,
             @JsonPropertyDescription(DIRECTORY) String directory,
             @JsonPropertyDescription(SECONDS) Integer waitSeconds) {}
 

@@ -2,10 +2,10 @@ package dev.holdpoint.retention;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.ports.PlanScopes;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
@@ -83,7 +83,7 @@ final class ChangeExpiry {
         ChangeStatus status = change.getStatus();
         if (!ChangeObservation.of(change).hasEnded()
                 || (status.pullRequest != null && status.pullRequest.state == PullRequestState.Open)
-                || (status.phase == Phase.Applied && (status.outcome == null || status.outcome.merged == null))) {
+                || (PlanScopes.isAppliedInFull(change) && (status.outcome == null || status.outcome.merged == null))) {
             return Optional.empty();
         }
         try {

@@ -222,6 +222,8 @@ final class DeletionRules {
 
     /** D8: an order that is about to be applied, is being applied or is not merged yet stays visible. */
     static AdmissionPolicy noVanishingOrder() {
+        String recorded =
+                "oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'Recorded' && c.status == 'True')";
         return AdmissionPolicy.always(
                 "d8",
                 "deleting a change while its order is out",
@@ -231,13 +233,14 @@ final class DeletionRules {
                         new Validation(
                                 "!(oldObject.?status.?phase.orValue('') in ['Approved', 'Applying'])"
                                         + " && (oldObject.?status.?phase.orValue('') != 'Applied'"
-                                        + " || oldObject.?status.?outcome.?merged.orValue('') != '')",
+                                        + " || oldObject.?status.?outcome.?merged.orValue('') != ''"
+                                        + " || ((oldObject.?spec.?targets.hasValue() || oldObject.?spec.?refresh.orValue('') == 'Only') && "
+                                        + recorded + "))",
                                 "holdpoint/D8: this change is Approved or Applying, or Applied and not merged yet: its stack would"
                                         + " wait for it for ever. Withdraw it (spec.withdrawal) or wait for its end; an applied one"
                                         + " that cannot be merged is merged by hand"),
                         new Validation(
-                                "!(" + Cel.account("retention")
-                                        + ") || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'Recorded' && c.status == 'True')",
+                                "!(" + Cel.account("retention") + ") || " + recorded,
                                 "holdpoint/D8: retention deletes a change only after the ledger has its end; wait for the condition Recorded")));
     }
 }

@@ -173,7 +173,7 @@ final class Commands {
                 "settings",
                 "Signs settings, and verifies their signatures.",
                 () -> new SettingsCommand());
-        list(Group.ADMINISTER, "guard", "Lifts a deletion guard for one resource.", () -> new GuardCommand());
+        list(Group.ADMINISTER, "guard", "Lifts deletion guards for a change.", () -> new GuardCommand());
         list(Group.ADMINISTER, "state", "Imports and exports the state of a stack.", () -> new StateCommand());
         list(
                 Group.ADMINISTER,

@@ -22,6 +22,7 @@ import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
+import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Effect;
@@ -39,6 +40,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.check.AutoApprovalRule;
+import dev.holdpoint.core.verdict.input.ChangeBackground;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.cel.CelRules;
 import dev.holdpoint.review.engine.EngineFormats;
@@ -175,6 +177,7 @@ class PlanDerivationTest {
                         change,
                         settings,
                         new GuardLifts(Map.of()),
+                        ChangeBackground.NONE,
                         disposable,
                         standing,
                         settings.roster().remarks(),
@@ -199,7 +202,7 @@ class PlanDerivationTest {
         Map<String, String> looked = new TreeMap<>();
         held.forEach((address, one) -> looked.put(address, one.provider()));
         return new Formats.PlanFileReading.Opened(new PlanContents(
-                outline, new PriorState(lineage, serial), held, looked, NO_FILES, false, false, false));
+                outline, new PriorState(lineage, serial), held, looked, NO_FILES, PlanScope.WHOLE, false, false));
     }
 
     private Roster roster() {

@@ -46,7 +46,7 @@ record ReferencedChanges(History history) {
                         uids.add(end.subject().uid());
                     }
                     unapplied.remove(pull);
-                    if (end.end() != ChangeEnded.End.APPLIED
+                    if (!history.isFullApply(end)
                             && proven.entry().time().plus(PULL_REQUEST_IDLE).isAfter(horizon)) {
                         unapplied.put(pull, end.subject().uid());
                     }

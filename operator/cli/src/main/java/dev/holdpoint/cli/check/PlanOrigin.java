@@ -8,6 +8,7 @@ import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanOutline;
+import dev.holdpoint.core.verdict.input.ChangeBackground;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.review.derive.Formats;
 import dev.holdpoint.review.engine.EngineFormats;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -78,7 +80,12 @@ final class PlanOrigin {
                             ? StaticScan.of(after.get(), stack).toJudge()
                             : StaticScan.unseenPrograms(after.get(), stack));
         }
-        return base == null ? now : now.after(StaticScan.quiet(tree(base, stack), after.orElseThrow(), stack));
+        if (base == null) {
+            return now;
+        }
+        Tree before = tree(base, stack);
+        return now.after(StaticScan.quiet(before, after.orElseThrow(), stack))
+                .with(ChangeBackground.offline(() -> StaticScan.edited(before, after.orElseThrow(), stack, Set.of())));
     }
 
     /** Terraform does not load these. */

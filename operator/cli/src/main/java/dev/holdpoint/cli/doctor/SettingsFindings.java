@@ -38,6 +38,16 @@ public final class SettingsFindings {
         List<Finding> findings = new ArrayList<>();
         all.forEach((id, object) ->
                 findings.add(references.isUnused(object) ? unused(id, object) : used(id, object, all.keySet())));
+        all.forEach((id, object) -> {
+            if (object instanceof ChangePolicy policy
+                    && !references.isUnused(policy)
+                    && policy.getSpec().maintenance == null) {
+                findings.add(
+                        Finding.warning(
+                                id + " refuses large reverts, moves of guarded resources, and repairs",
+                                "add `maintenance: true` with `holdpoint settings edit`, or `false` to keep that (docs/changes/remove-move-repair.md)"));
+            }
+        });
         return findings;
     }
 

@@ -3,6 +3,8 @@ package dev.holdpoint.cli.guard;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.GuardLift;
+import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
@@ -16,6 +18,7 @@ import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.cel.CelRules;
 import dev.holdpoint.review.derive.EffectivePolicies;
+import dev.holdpoint.review.derive.MinimumQuorum;
 import dev.holdpoint.review.derive.PlanDerivation;
 import dev.holdpoint.review.engine.EngineFormats;
 import dev.holdpoint.review.text.Sentences;
@@ -23,6 +26,7 @@ import dev.holdpoint.settings.AddressPatterns;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 
 /** A guard as the cluster has it, with the settings that decide what its lift needs. */
@@ -30,7 +34,40 @@ record ClusterGuard(KubernetesClient client, DeletionGuard guard, StackSpec stac
     private static final Duration POLL = Duration.ofSeconds(1);
 
     static ClusterGuard read(KubernetesClient client, String name) {
-        DeletionGuard guard = named(client, DeletionGuard.class, name);
+        return of(client, named(client, DeletionGuard.class, name));
+    }
+
+    /** The stack's first guard. If it has none, version 0 of a new one for these addresses. */
+    static ClusterGuard any(KubernetesClient client, String stack, List<String> addresses) {
+        return of(
+                client,
+                all(client, DeletionGuard.class).stream()
+                        .filter(it -> it.getSpec().stack.equals(stack))
+                        .min(Comparator.comparing(it -> it.getMetadata().getName()))
+                        .orElseGet(() -> {
+                            DeletionGuard guard = new DeletionGuard();
+                            guard.getMetadata().setName(stack);
+                            guard.setSpec(new GuardSpec());
+                            guard.getSpec().version = 0L;
+                            guard.getSpec().stack = stack;
+                            guard.getSpec().addresses = addresses;
+                            return guard;
+                        }));
+    }
+
+    boolean isNew() {
+        return guard.getSpec().version == 0;
+    }
+
+    /** Whether this bound lift is in the cluster, and an order has used it. */
+    boolean hasUsed(GuardLift lift) {
+        return lift.resource != null
+                && isInForce(guard, guard.getSpec().version)
+                && !has(guard.getStatus().lifted, lift.address)
+                && GuardFile.contains(guard, lift);
+    }
+
+    private static ClusterGuard of(KubernetesClient client, DeletionGuard guard) {
         List<ApproverRoster> rosters = all(client, ApproverRoster.class);
         if (rosters.size() != 1) {
             throw new UserError(Exit.STALLED, "the cluster has " + rosters.size() + " rosters; run `holdpoint doctor`");
@@ -66,11 +103,9 @@ record ClusterGuard(KubernetesClient client, DeletionGuard guard, StackSpec stac
                     Sentences.visible(address)
                             + " is not the address of one resource. Write it as the refusal does, in single quotes if it has a key");
         }
-        List<PolicySpec> policies = stack.policies.stream()
-                .map(name -> named(client, ChangePolicy.class, name).getSpec())
-                .toList();
+
         TypeFacts facts = new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules())
-                .catalog(policies)
+                .catalog(policies())
                 .facts(Address.type(address), address);
         if (!EffectivePolicies.guard(name(), guard.getSpec()).covers(address, facts)) {
             throw new UserError(
@@ -81,9 +116,19 @@ record ClusterGuard(KubernetesClient client, DeletionGuard guard, StackSpec stac
         return facts;
     }
 
+    private List<PolicySpec> policies() {
+        return stack.policies.stream()
+                .map(name -> named(client, ChangePolicy.class, name).getSpec())
+                .toList();
+    }
+
+    boolean allowsMaintenance() {
+        return EffectivePolicies.allowMaintenance(MinimumQuorum.under(policies(), stack));
+    }
+
     /** A version that is not in force may have edits that nobody signed. */
     void requireInForce() {
-        if (!isInForce(guard, guard.getSpec().version)) {
+        if (!isNew() && !isInForce(guard, guard.getSpec().version)) {
             throw new UserError(
                     Exit.STALLED,
                     "version " + guard.getSpec().version + " of the guard " + name()
@@ -93,6 +138,12 @@ record ClusterGuard(KubernetesClient client, DeletionGuard guard, StackSpec stac
 
     /** Replaces the spec, unless somebody else has since it was read. */
     void apply(DeletionGuard next) {
+        if (isNew()) {
+            KubeFailure.of(
+                    "create the guard " + name() + " (its file is signed; an installer can apply it)",
+                    () -> client.resource(next).create());
+            return;
+        }
         DeletionGuard current = named(client, DeletionGuard.class, name());
         if (!DocumentSearch.same(current, guard)) {
             throw new UserError(
@@ -130,7 +181,7 @@ record ClusterGuard(KubernetesClient client, DeletionGuard guard, StackSpec stac
                         + " s. Check `holdpoint doctor`, then run this command again");
     }
 
-    private String name() {
+    String name() {
         return guard.getMetadata().getName();
     }
 

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.guard;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
+import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
@@ -12,20 +12,42 @@ import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.review.text.Sentences;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A guard in the user's settings folder. The lift is written there, so that the next {@code install} agrees with the cluster. */
 record GuardFile(DocumentEditor editor) {
 
+    private static final int MAX_LIFTS = 64;
+
     DeletionGuard guard() {
         return (DeletionGuard) editor.object();
     }
 
-    /** The unexpired lift of this address. */
-    Optional<GuardLift> lift(String address, Instant now) {
-        return unexpired(now).filter(lift -> address.equals(lift.address)).findFirst();
+    /** The unexpired lift of this address, resource and effects. */
+    Optional<GuardLift> lift(LiftStatus wanted, Instant now) {
+        return unexpired(now)
+                .filter(lift -> wanted.address.equals(lift.address)
+                        && Objects.equals(wanted.resource, lift.resource)
+                        && Objects.equals(wanted.effects, lift.effects))
+                .findFirst();
+    }
+
+    static boolean contains(DeletionGuard guard, GuardLift lift) {
+        return lifts(guard).map(SettingsYaml::tree).anyMatch(SettingsYaml.tree(lift)::equals);
+    }
+
+    /** Whether the file has other lifts of these addresses than exactly these. */
+    boolean differsFrom(List<GuardLift> wanted) {
+        return !wanted.stream().allMatch(lift -> contains(guard(), lift))
+                || lifts(guard()).filter(lift -> sharesAddress(lift, wanted)).count() != wanted.size();
+    }
+
+    private static boolean sharesAddress(GuardLift lift, List<GuardLift> others) {
+        return others.stream().anyMatch(other -> other.address.equals(lift.address));
     }
 
     /** Refuses a file that is behind the cluster, or differs from it in more than lifts. */
@@ -46,16 +68,14 @@ record GuardFile(DocumentEditor editor) {
     }
 
     /** A signature covers all lifts, so it must not vouch for one that somebody else put into the file. */
-    void requireNoUnseenLift(DeletionGuard applied, String address, UserKey key) {
-        List<JsonNode> known = lifts(applied).map(SettingsYaml::tree).toList();
+    void requireNoUnseenLift(DeletionGuard applied, List<String> shown, UserKey key) {
+        List<String> addresses = lifts(guard()).map(lift -> lift.address).toList();
         List<String> unseen = lifts(guard())
-                .filter(lift -> !known.contains(SettingsYaml.tree(lift)))
+                .filter(lift -> !contains(applied, lift))
                 .map(lift -> lift.address)
+                .filter(address -> Collections.frequency(addresses, address) > Collections.frequency(shown, address))
                 .toList();
-        // The command shows one lift of the address.
-        boolean shown = unseen.equals(List.of(address))
-                && lifts(guard()).filter(lift -> address.equals(lift.address)).count() == 1;
-        if (!unseen.isEmpty() && !shown && !editor.isSignedBy(key)) {
+        if (!unseen.isEmpty() && !editor.isSignedBy(key)) {
             throw new UserError(
                     Exit.BAD_INPUT,
                     editor.file() + " has lifts that you have not signed: "
@@ -64,11 +84,16 @@ record GuardFile(DocumentEditor editor) {
         }
     }
 
-    /** Writes and signs the next version, without expired lifts and earlier lifts of the same address. */
-    void add(GuardLift lift, DeletionGuard applied, UserKey key, Instant now) {
-        List<GuardLift> lifts = Stream.concat(
-                        unexpired(now).filter(old -> !lift.address.equals(old.address)), Stream.of(lift))
+    /** Writes and signs the next version, without expired lifts and earlier lifts of the same addresses. */
+    void add(List<GuardLift> added, DeletionGuard applied, UserKey key, Instant now) {
+        List<GuardLift> lifts = Stream.concat(unexpired(now).filter(old -> !sharesAddress(old, added)), added.stream())
                 .toList();
+        if (lifts.size() > MAX_LIFTS) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    editor.file() + " would have more than " + MAX_LIFTS
+                            + " lifts. Remove used ones with `holdpoint settings edit`, or split the change");
+        }
         editor.revise(
                 Math.max(guard().getSpec().version, applied.getSpec().version + 1),
                 "lifts",

@@ -2,28 +2,39 @@ package dev.holdpoint.cli.guard;
 
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.ChangeFinder;
+import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.DocumentSearch;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.cli.settings.UserKey;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.dataloss.DataKind;
 import dev.holdpoint.core.verdict.input.TestedBackup;
+import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.review.derive.Disposal;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,21 +47,44 @@ import picocli.CommandLine.Spec;
         name = "lift",
         mixinStandardHelpOptions = true,
         description = {
-            "Lifts a guard for one resource: edits the guard's file, signs it and applies it, or says who else must sign. For a resource that"
+            "Lifts guards for a refused change, or for one address: edits the guard's file, signs it and applies it, or says who else must sign. For a resource that"
                     + " stores data it asks for a tested backup, unless the stack checks recovery points.",
             "Exit 0 when the lift is in force; 2 for bad input; 3 when others must sign; 5 when it is not in force yet; 6 when an administrator must act."
         })
 public final class GuardLiftCommand implements Callable<Integer> {
+    private static final int DIGEST_LENGTH = 32;
+
     private final UserSession user;
 
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "GUARD", description = "name of the DeletionGuard")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "GUARD", description = "name of the DeletionGuard")
     private String name;
 
-    @Parameters(index = "1", paramLabel = "ADDRESS", description = "the resource's address in the state")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ADDRESS",
+            description = "the resource's address in the state")
     private String address;
+
+    @Option(
+            names = "--for",
+            paramLabel = "CHANGE",
+            description =
+                    "lift all that this change was refused for, and only for those resources and effects: its name, or its pull request's number or URL")
+    private String change;
+
+    @Option(
+            names = "--confirm",
+            paramLabel = "DIGEST",
+            description =
+                    "with --for: sign without asking, if the list of lifts is still the one for which an earlier run printed this digest")
+    private String confirmed;
+
+    /** Of the lifts that this run has listed. */
+    private String digest = "";
 
     @Option(
             names = "--dir",
@@ -88,45 +122,104 @@ public final class GuardLiftCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return UserError.reported(spec, () -> {
+            if (change == null ? address == null : name != null) {
+                throw new UserError(Exit.BAD_INPUT, "give either --for CHANGE, or a GUARD and an ADDRESS");
+            }
             try (KubernetesClient client = cluster.client()) {
-                return lift(ClusterGuard.read(client, name));
+                return change == null ? forAddress(ClusterGuard.read(client, name)) : forChange(client);
             }
         });
     }
 
-    private int lift(ClusterGuard applied) {
-        TypeFacts facts = applied.covered(address);
-        GuardFile file = new DocumentSearch(
-                        new SettingsInput(spec), Optional.ofNullable(folder), user.environment(), applied.roster())
-                .find(DeletionGuard.class, name)
-                .map(GuardFile::new)
-                .orElseThrow(
-                        () -> new UserError(
-                                Exit.BAD_INPUT,
-                                "found no folder with the guard " + name
-                                        + " and this cluster's roster. Name the installation's folder with --dir, and update it from Git"));
-        file.requireBasedOn(applied.guard());
-        boolean needsBackup = needsBackup(applied.stack(), facts);
-        GuardLift lift = sign(applied, file, needsBackup);
+    private int forAddress(ClusterGuard applied) {
+        if (applied.allowsMaintenance()) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "this stack's policies have `maintenance: true`, so a lift must name its resource and effect. Propose the change, and run the command of its refusal: holdpoint guard lift --for CHANGE");
+        }
+        LiftStatus lift = new LiftStatus();
+        lift.address = address;
+        lift.needsBackup = needsBackup(applied.stack(), applied.covered(address));
+        return lift(
+                List.of(new WantedLifts(applied, List.of(lift))),
+                name + " " + ShellWord.of(address)
+                        + (lift.needsBackup && options.declinesBackup() ? " --no-backup" : ""),
+                "propose the change again");
+    }
+
+    private int forChange(KubernetesClient client) {
+        InfrastructureChange refused = new ChangeFinder(client, Namespaces.AGENTS).find(change);
+        List<WantedLifts> wanted = WantedLifts.of(client, refused);
+        say("On the stack " + refused.getSpec().stacks.getFirst() + ", " + ChangeName.of(refused)
+                + " needs these lifts:");
+        wanted.stream().flatMap(WantedLifts::lines).distinct().forEach(this::say);
+        digest = Sha256.of((refused.getSpec().stacks + SettingsYaml.text(List.of(), refused.getStatus().plan.lifts))
+                        .getBytes(StandardCharsets.UTF_8))
+                .shortName(DIGEST_LENGTH);
+        if (confirmed != null && !confirmed.equals(digest)) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "nothing was signed: these are other lifts than --confirm was for. Read them, and run the command without it");
+        }
+        return lift(
+                wanted,
+                "--for " + ChangeName.of(refused),
+                ChangeOrigin.of(refused).requested().planAgain());
+    }
+
+    /** @param arguments those that complete the same lifts once others have signed */
+    private int lift(List<WantedLifts> all, String arguments, String nextStep) {
+        options.check(all.stream().flatMap(it -> it.lifts().stream()).distinct().toList());
+        List<String> notes = new ArrayList<>();
+        boolean complete = true;
+        for (WantedLifts wanted : all) {
+            complete &= lift(wanted, notes);
+        }
+        if (complete) {
+            say("The lift is in force. Commit the file, and " + nextStep
+                    + ": a change that was opened before the lift stays refused.");
+        } else {
+            say("When you have their signatures, apply it:");
+            say("  holdpoint guard lift " + arguments + (folder == null ? "" : " --dir " + ShellWord.of(folder))
+                    + cluster.flags());
+        }
+        notes.forEach(this::say);
+        return complete ? Exit.DONE : Exit.HUMANS;
+    }
+
+    /** Returns whether the lifts are in force. */
+    private boolean lift(WantedLifts wanted, List<String> notes) {
+        ClusterGuard applied = wanted.guard();
+        GuardFile file = wanted.file(new DocumentSearch(
+                new SettingsInput(spec), Optional.ofNullable(folder), user.environment(), applied.roster()));
+
+        List<GuardLift> lifts;
+        try {
+            lifts = sign(wanted, file);
+        } finally {
+            wanted.discardIfUnsigned(file);
+        }
+        for (int i = 0; i < lifts.size(); i++) {
+            if (lifts.get(i).dataNotNeeded != null
+                    && Boolean.TRUE.equals(wanted.lifts().get(i).waits)) {
+                notes.add("Note: without a backup, " + lifts.get(i).address
+                        + " can be destroyed only by a plan that is made 24 hours after the lift came into force.");
+            }
+        }
+        notes.addAll(KeyAgeNotes.of(
+                file.editor().roster(),
+                applied.guard().getSpec().stack,
+                user.clock().instant(),
+                Collections.min(lifts.stream().map(GuardLiftCommand::end).toList())));
         List<String> missing = file.editor().missing();
-        if (!missing.isEmpty()) {
+        if (missing.isEmpty()) {
+            apply(applied, file, lifts.getFirst().address);
+        } else {
             say("Not applied yet: " + String.join("; ", missing) + ".");
             say("Commit and push the file. Each signer reads it, and runs this on their copy:");
             say("  " + file.signCommand());
-            say("When you have their signatures, apply it:");
-            say("  holdpoint guard lift " + name + " " + ShellWord.of(address)
-                    + (needsBackup && lift.backup == null ? " --no-backup" : "")
-                    + (folder == null ? "" : " --dir " + ShellWord.of(folder)) + cluster.flags());
-        } else {
-            apply(applied, file);
         }
-        KeyAgeNotes.of(
-                        file.editor().roster(),
-                        applied.guard().getSpec().stack,
-                        user.clock().instant(),
-                        end(lift))
-                .forEach(this::say);
-        return missing.isEmpty() ? Exit.DONE : Exit.HUMANS;
+        return missing.isEmpty();
     }
 
     private boolean needsBackup(StackSpec stack, TypeFacts facts) {
@@ -141,43 +234,68 @@ public final class GuardLiftCommand implements Callable<Integer> {
         return true;
     }
 
-    /** Keeps a lift that the file has already, so that running the command again completes it. */
-    private GuardLift sign(ClusterGuard applied, GuardFile file, boolean needsBackup) {
+    /** Keeps the lifts that the file has already, so that running the command again completes them. */
+    private List<GuardLift> sign(WantedLifts wanted, GuardFile file) {
+        ClusterGuard applied = wanted.guard();
+        DeletionGuard checked = file.guard();
+        file.requireBasedOn(applied.guard());
         Instant now = user.clock().instant();
-        Optional<GuardLift> written = file.lift(address, now).filter(it -> options.isMetBy(it, needsBackup, now));
-        if (written.isPresent() && file.editor().missing().isEmpty()) {
-            describe(written.get());
-            return written.get();
+        Function<LiftStatus, Optional<GuardLift>> written = it ->
+                file.lift(it, now).filter(lift -> options.isMetBy(lift, it.needsBackup, now) && !applied.hasUsed(lift));
+        List<GuardLift> kept = wanted.lifts().stream()
+                .flatMap(it -> written.apply(it).stream())
+                .toList();
+        if (kept.size() == wanted.lifts().size() && file.editor().missing().isEmpty()) {
+            kept.forEach(lift -> describe(applied, lift));
+            return kept;
         }
         applied.requireInForce();
         UserKey own = file.editor().key(Optional.ofNullable(key), user.environment());
-        file.requireNoUnseenLift(applied.guard(), address, own);
-        GuardLift lift = written.orElseGet(
-                () -> options.lift(address, needsBackup, question -> user.ask(spec, question), user.clock()));
-        describe(lift);
-        if (written.isEmpty()) {
-            file.add(lift, applied.guard(), own, now);
-        } else if (!file.editor().isSignedBy(own)) {
-            if (!user.ask(spec, "Somebody else wrote this lift. Sign it? [y/N] ")
-                    .matches("(?i)y|yes")) {
-                throw new UserError(
-                        Exit.HUMANS, "nothing was signed. To sign this lift, run:\n  " + file.signCommand());
-            }
+        file.requireNoUnseenLift(applied.guard(), wanted.addresses(), own);
+        List<GuardLift> lifts = wanted.lifts().stream()
+                .map(it -> written.apply(it)
+                        .orElseGet(() -> options.lift(it, question -> user.ask(spec, question), user.clock())))
+                .toList();
+        lifts.forEach(lift -> describe(applied, lift));
+        boolean signed = file.editor().isSignedBy(own);
+        if (!signed && kept.stream().anyMatch(lift -> !GuardFile.contains(applied.guard(), lift))) {
+            confirm("Somebody else wrote this lift. Sign it?", "To sign this lift, run:\n  " + file.signCommand());
+        } else if (change != null && confirmed == null && (!signed || file.differsFrom(lifts))) {
+            confirm("Sign this?", "Without a terminal, read the list above, and add --confirm " + digest);
+        }
+        if (!DocumentSearch.same(checked, file.guard())) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "nothing was signed: " + file.editor().file()
+                            + " was edited meanwhile. Read it, and run this command again");
+        }
+        if (file.differsFrom(lifts)) {
+            file.add(lifts, applied.guard(), own, now);
+        } else if (!signed) {
             file.editor().sign(own);
         }
         say("Signed version " + file.guard().getSpec().version + " in "
                 + file.editor().file());
-        return lift;
+        return lifts;
     }
 
-    private void describe(GuardLift lift) {
-        say("Lift of " + name + " for " + address + ", until " + lift.until);
+    private void confirm(String question, String otherwise) {
+        if (!user.ask(spec, question + " [y/N] ").matches("(?i)y|yes")) {
+            throw new UserError(Exit.HUMANS, "nothing was signed. " + otherwise);
+        }
+    }
+
+    private void describe(ClusterGuard applied, GuardLift lift) {
+        say("Lift of " + applied.name() + " for " + lift.address + ", until " + lift.until);
+        if (lift.dataNotNeeded != null) {
+            say("No backup exists, and the data is not needed: " + lift.dataNotNeeded);
+        }
         if (lift.backup != null) {
             say("Backup: " + lift.backup.copy + ", taken " + lift.backup.taken + ", restored " + lift.backup.restored);
         }
     }
 
-    private void apply(ClusterGuard applied, GuardFile file) {
+    private void apply(ClusterGuard applied, GuardFile file, String address) {
         DeletionGuard next = file.guard();
         applied.apply(next);
         if (!applied.await(next.getSpec().version, address, Duration.ofSeconds(timeout))) {
@@ -186,8 +304,6 @@ public final class GuardLiftCommand implements Callable<Integer> {
                     "the lift is applied, but the state of " + next.getSpec().stack + " has no " + address
                             + ". Unless the change imports it, check the address and its instance key, and lift that one");
         }
-        say(
-                "The lift is in force. Commit the file, and propose the change again: one that was opened before the lift stays refused.");
     }
 
     private static Instant end(GuardLift lift) {

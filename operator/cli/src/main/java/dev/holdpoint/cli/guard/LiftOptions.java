@@ -2,8 +2,10 @@ package dev.holdpoint.cli.guard;
 
 import dev.holdpoint.api.BackupRecord;
 import dev.holdpoint.api.GuardLift;
+import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.verdict.input.DataWaiver;
 import dev.holdpoint.core.verdict.input.TestedBackup;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.LiftHistory;
@@ -12,6 +14,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
@@ -42,10 +45,46 @@ final class LiftOptions {
     private boolean noBackup;
 
     @Option(
+            names = "--data-not-needed",
+            paramLabel = "REASON",
+            description =
+                    "with --for: state that no backup exists, and why the data is not needed; in production this counts after 24 hours, except for queues and logs")
+    private String notNeeded;
+
+    @Option(
             names = "--until",
             paramLabel = "TIME",
             description = "when the lift ends (default: in three days; at most seven)")
     private String until;
+
+    /** Refuses flags that would make the signer state something untrue or useless. */
+    void check(List<LiftStatus> wanted) {
+        boolean bound = wanted.getFirst().resource != null;
+        List<String> data = wanted.stream()
+                .filter(it -> it.needsBackup)
+                .map(it -> it.address)
+                .toList();
+        if (notNeeded != null && (!bound || noBackup || namesBackup())) {
+            throw wrong("--data-not-needed needs --for CHANGE, and cannot be combined with --backup or --no-backup");
+        }
+        if (bound && noBackup && !data.isEmpty()) {
+            throw wrong("--no-backup says that nothing is destroyed, but this change destroys "
+                    + Sentences.visible(String.join(", ", data))
+                    + ". If that data is not needed, say why with --data-not-needed");
+        }
+        if (bound && namesBackup() && data.size() != 1) {
+            throw wrong("--backup is for one resource, and " + data.size()
+                    + " of this change need a backup. Leave it out, and answer for each");
+        }
+    }
+
+    boolean declinesBackup() {
+        return noBackup;
+    }
+
+    private boolean namesBackup() {
+        return copy != null || taken != null || restored != null;
+    }
 
     /** Whether a lift that the file has already is the one asked for, so that its signatures can stay. */
     boolean isMetBy(GuardLift lift, boolean needsBackup, Instant now) {
@@ -54,9 +93,15 @@ final class LiftOptions {
         }
         BackupRecord backup = lift.backup;
         if (backup == null) {
-            return !wantsBackup(needsBackup);
+            return lift.resource == null
+                    ? !wantsBackup(needsBackup)
+                    : !needsBackup
+                            || (lift.dataNotNeeded != null
+                                    && !namesBackup()
+                                    && (notNeeded == null || notNeeded.strip().equals(lift.dataNotNeeded)));
         }
         return !noBackup
+                && notNeeded == null
                 && (copy == null || copy.equals(backup.copy))
                 && isUnsetOr("--taken", taken, backup.taken, now)
                 && isUnsetOr("--restored", restored, backup.restored, now)
@@ -70,21 +115,47 @@ final class LiftOptions {
     }
 
     /** @param ask prints a question and returns the answer, which is empty without a terminal */
-    GuardLift lift(String address, boolean needsBackup, UnaryOperator<String> ask, InstantSource clock) {
+    GuardLift lift(LiftStatus wanted, UnaryOperator<String> ask, InstantSource clock) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         Instant end = until == null ? now.plus(TestedBackup.FRESH) : time("--until", until, now);
         if (!end.isAfter(now) || end.isAfter(now.plus(LiftHistory.LONGEST))) {
             throw wrong("--until must be within the next seven days");
         }
         GuardLift lift = new GuardLift();
-        lift.address = address;
+        lift.address = wanted.address;
+        lift.effects = wanted.effects;
+        lift.resource = wanted.resource;
         lift.until = end.toString();
-        lift.backup = wantsBackup(needsBackup) ? backup(address, ask, clock) : null;
+        if (wanted.resource == null ? !wantsBackup(wanted.needsBackup) : !wanted.needsBackup) {
+            return lift;
+        }
+        if (wanted.resource == null || namesBackup() || (notNeeded == null && hasBackup(wanted.address, ask))) {
+            lift.backup = backup(Sentences.visible(wanted.address), ask, clock);
+            return lift;
+        }
+        lift.dataNotNeeded = notNeeded == null ? ask.apply("Why is its data not needed? ") : notNeeded.strip();
+        if (!lift.dataNotNeeded.matches("\\P{C}{1,200}")) {
+            throw wrong("nothing was lifted. Say in one line of at most 200 characters why the data is not needed");
+        }
+        if (wanted.waits && until == null) {
+            lift.until = end.plus(DataWaiver.WAIT).toString();
+        } else if (wanted.waits && !end.isAfter(now.plus(DataWaiver.WAIT))) {
+            throw wrong("a lift without a backup counts only after 24 hours here, so --until must be later than that");
+        }
         return lift;
     }
 
+    private static boolean hasBackup(String address, UnaryOperator<String> ask) {
+        String answer = ask.apply("Have you restored a backup of " + Sentences.visible(address) + " as a test? [y/n] ");
+        if (!answer.matches("(?i)y|yes|n|no")) {
+            throw wrong(
+                    "nothing was lifted. Name a tested backup with --backup, --taken and --restored, or say why none is needed with --data-not-needed");
+        }
+        return answer.matches("(?i)y|yes");
+    }
+
     private boolean wantsBackup(boolean needed) {
-        boolean given = copy != null || taken != null || restored != null;
+        boolean given = namesBackup();
         if (given && noBackup) {
             throw wrong("--no-backup cannot be combined with --backup, --taken or --restored");
         }

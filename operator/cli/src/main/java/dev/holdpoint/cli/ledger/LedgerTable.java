@@ -62,6 +62,7 @@ final class LedgerTable {
                                 .map(it -> "; kept from round " + it.round() + ", plan " + runConfig(it.plan()) + ": "
                                         + String.join(", ", it.approvers()))
                                 .collect(Collectors.joining())
+                        + approved.remarks()
                         + approved.staging().map(StagingRecord::words).orElse("")
                         + approved.providers().map(ProviderPermission::words).orElse("");
             case ChangeRefused refused ->

@@ -1,5 +1,8 @@
 package dev.holdpoint.cli.propose;
 
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.change.PlanScope;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -16,7 +19,23 @@ public record ProposalRequest(
         String stack,
         List<String> expected,
         List<String> replace,
+        PlanScope scope,
         boolean reapply,
         String base,
         boolean separate,
-        boolean scan) {}
+        boolean scan) {
+    /** Combines the options of a repair, and refuses those that no plan can have. */
+    public static PlanScope scopeOf(List<String> targets, boolean refreshOnly, boolean noRefresh) {
+        if (refreshOnly && noRefresh) {
+            throw new UserError(
+                    Exit.BAD_INPUT, "a plan cannot both only refresh and skip the refresh; leave one option out");
+        }
+        PlanScope scope = new PlanScope(
+                targets,
+                refreshOnly ? PlanScope.Refresh.ONLY : noRefresh ? PlanScope.Refresh.SKIP : PlanScope.Refresh.NORMAL);
+        scope.findings().stream().findFirst().ifPresent(wrong -> {
+            throw new UserError(Exit.BAD_INPUT, wrong.path() + " " + wrong.saw() + " " + wrong.remedy());
+        });
+        return scope;
+    }
+}

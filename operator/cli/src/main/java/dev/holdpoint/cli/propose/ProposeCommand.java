@@ -67,6 +67,22 @@ public final class ProposeCommand implements Callable<Integer> {
     private List<String> replace = new ArrayList<>();
 
     @Option(
+            names = "--target",
+            paramLabel = "ADDRESS",
+            description = "plan only this resource or module; the edits are merged only after a later full plan")
+    private List<String> targets = new ArrayList<>();
+
+    @Option(
+            names = "--refresh-only",
+            description = "propose no edits, and update the state of --stack from the cloud; needs no checkout")
+    private boolean refreshOnly;
+
+    @Option(
+            names = "--no-refresh",
+            description = "read no resource, so that a `removed` block can take an unreadable one out of the state")
+    private boolean noRefresh;
+
+    @Option(
             names = "--reapply",
             description = "propose no edits, and apply the base branch to --stack again to correct drift;"
                     + " needs no checkout")
@@ -104,9 +120,19 @@ public final class ProposeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ProposalRequest request = new ProposalRequest(
-                folder, title, reason, stackName, expected, replace, reapply, base, separate, !noScan);
         return UserError.reported(spec, () -> {
+            ProposalRequest request = new ProposalRequest(
+                    folder,
+                    title,
+                    reason,
+                    stackName,
+                    expected,
+                    replace,
+                    ProposalRequest.scopeOf(targets, refreshOnly, noRefresh),
+                    reapply || refreshOnly,
+                    base,
+                    separate,
+                    !noScan);
             try (KubernetesClient client = options.client()) {
                 Proposer.Opened opened = supersedes == null
                         ? new Proposer(client, namespace, request, this::say, this::warn).open()

@@ -4,21 +4,26 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.check.StackCheckout;
+import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,8 +59,28 @@ public final class Proposer {
 
     public Opened open() {
         return request.reapply()
-                ? reapply(request.stack(), Optional.empty())
+                ? reapply(request.stack(), refusedReapply())
                 : propose(request.stack(), Optional.empty());
+    }
+
+    /** No checkout remembers a change without edits. The caller's refused one is revised, so that its pull request continues. */
+    private Optional<InfrastructureChange> refusedReapply() {
+        List<InfrastructureChange> refused = new ArrayList<>();
+        if (!request.separate()) {
+            new ChangeFinder(client, namespace).forEach(change -> {
+                if (ChangeState.phase(change) == Phase.Refused
+                        && Boolean.TRUE.equals(change.getSpec().source.reapply)
+                        && change.getMetadata().getNamespace().equals(namespace)
+                        && change.getSpec().stacks.contains(request.stack())
+                        && PlanScopes.of(change.getSpec()).equals(request.scope())
+                        && isRevisable(change)
+                        && change.getSpec().requester.equals(cluster.user())) {
+                    refused.add(change);
+                }
+            });
+        }
+        return refused.stream()
+                .max(Comparator.comparing(change -> change.getMetadata().getCreationTimestamp()));
     }
 
     /** Supersedes this change, whichever branch it was proposed from. */
@@ -86,14 +111,22 @@ public final class Proposer {
                 : propose(stack, Optional.of(earlier));
     }
 
+    private boolean onlyRefreshes() {
+        return request.scope().refresh() == PlanScope.Refresh.ONLY;
+    }
+
     private Opened reapply(String stack, Optional<InfrastructureChange> revised) {
         if (stack == null || request.base() != null) {
-            throw new UserError(Exit.BAD_INPUT, "--reapply needs --stack NAME, and takes no --base");
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    (onlyRefreshes() ? "--refresh-only" : "--reapply") + " needs --stack NAME, and takes no --base");
         }
         Reapply asked = Reapply.of(stack, list(InfrastructureStack.class), list(ChangeRepository.class));
         InfrastructureChange change = create(
                 asked.spec(cluster.user(), request.replace(), request.expected()),
-                request.title() == null && revised.isEmpty() ? Reapply.TITLE : request.title(),
+                request.title() == null && revised.isEmpty()
+                        ? (onlyRefreshes() ? "Refresh the state" : Reapply.TITLE)
+                        : request.title(),
                 revised);
         progress.accept("Change: " + namespace + "/" + change.getMetadata().getName() + " for the stack " + stack);
         return new Opened(change, List.of(), asked.onForge());
@@ -118,6 +151,12 @@ public final class Proposer {
         }
         WorkingTree.Edits edits = tree.since(from);
         Set<String> edited = edits.operations().keySet();
+        if (edited.isEmpty()
+                && stackName != null
+                && base == null
+                && request.scope().isPartial()) {
+            return reapply(stackName, revised);
+        }
         if (edited.isEmpty() && (replace.isEmpty() || stackName == null)) {
             throw nothingToPropose(from, edits);
         }
@@ -199,15 +238,17 @@ public final class Proposer {
                 && switch (ChangeState.phase(change)) {
                     case Pending, Open, Planning, AwaitingApproval, Approved, Refused, Rejected, Reviewed -> true;
                     // `/holdpoint plan` finishes a failed change in another one, and merges its pull request.
-                    case Failed ->
-                        change.getStatus().pullRequest == null
-                                || change.getStatus().pullRequest.state != PullRequestState.Merged;
-                    case Applying, Applied, Withdrawn, Superseded, Expired, Merged -> false;
+                    case Failed, Applied ->
+                        !PlanScopes.isAppliedInFull(change)
+                                && (change.getStatus().pullRequest == null
+                                        || change.getStatus().pullRequest.state != PullRequestState.Merged);
+                    case Applying, Withdrawn, Superseded, Expired, Merged -> false;
                 };
     }
 
     /** An open change that already asks for the same is kept, along with its approvals. */
     private InfrastructureChange create(ChangeSpec asked, String title, Optional<InfrastructureChange> earlier) {
+        PlanScopes.write(request.scope(), asked);
         Optional<ChangeSpec> before = earlier.map(InfrastructureChange::getSpec);
         asked.title = Optional.ofNullable(title)
                 .or(() -> before.map(it -> it.title))
@@ -219,6 +260,7 @@ public final class Proposer {
         var json = client.getKubernetesSerialization();
         if (earlier.isPresent()
                 && ChangeState.isOpen(earlier.get())
+                && !PlanScopes.isAppliedInPart(earlier.get())
                 && json.asJson(asked).equals(json.asJson(before.get()))) {
             return earlier.get();
         }

@@ -47,7 +47,7 @@ public record GuardedShop(ShopWorld world, TestUser user) {
         return this;
     }
 
-    InstallFolder folder() {
+    public InstallFolder folder() {
         return new InstallFolder(user.home().resolve("holdpoint"));
     }
 

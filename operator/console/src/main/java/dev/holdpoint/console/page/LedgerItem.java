@@ -59,7 +59,7 @@ record LedgerItem(
                 it.review().dismissed()
                         ? "The review of" + round + " by " + it.person() + " was dismissed"
                         : it.person() + verb(it.review().decision()) + round + " on the pull request";
-            case PlanApproved it -> "Plan of" + round + " approved " + by(it.ballot());
+            case PlanApproved it -> "Plan of" + round + " approved " + by(it.ballot()) + it.remarks();
             case ChangeRefused it -> "Refused in" + round + ": " + String.join(", ", it.rules());
             case Checkpoint it -> "Checkpoint: applies verify the ledger from here on";
             case Intervention it -> it.words();

@@ -6,6 +6,7 @@ import dev.holdpoint.api.ObstacleName;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupMember;
+import dev.holdpoint.core.verdict.input.DataWaiver;
 import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.notifications.Notification;
 import dev.holdpoint.ports.notifications.Notification.Reason;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides from a change's status whether a person must be told. */
@@ -134,7 +136,7 @@ final class ChangeNotifications {
             add(
                     notified.stream().anyMatch(key -> key.startsWith(APPROVAL)) ? Reason.NEW_ROUND : Reason.APPROVAL,
                     APPROVAL + round,
-                    "Round " + round + ": " + status.summary + ", approvals " + status.approvals);
+                    "Round " + round + ": " + status.summary + ", approvals " + status.approvals + withoutBackup());
         } else if (progress == GroupMember.Progress.PLANNING
                 && status.permission != null
                 && status.permission.allowedBy == null) {
@@ -143,6 +145,15 @@ final class ChangeNotifications {
                     "permission/" + status.permission.commit,
                     "The change adds or alters capabilities, and is not planned until an approver allows its commit.");
         }
+    }
+
+    private String withoutBackup() {
+        String addresses = Stream.ofNullable(status.findings)
+                .flatMap(List::stream)
+                .filter(it -> it.saw != null && it.saw.startsWith(DataWaiver.NO_BACKUP))
+                .map(it -> it.address)
+                .collect(Collectors.joining(", "));
+        return addresses.isEmpty() ? "" : ". Destroys data of which no backup exists: " + addresses;
     }
 
     private void add(Reason reason, String key, String detail) {

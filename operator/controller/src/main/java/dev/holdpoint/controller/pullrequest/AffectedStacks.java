@@ -7,6 +7,7 @@ import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.scan.InputPaths;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.Changes;
@@ -114,7 +115,7 @@ final class AffectedStacks {
         List<String> changeCommits = new ArrayList<>();
         if (context.pullRequestCommits().hasChangeCommit(commit)) {
             changes.each(change -> Optional.ofNullable(change.getStatus())
-                    .filter(status -> status.phase != Phase.Superseded)
+                    .filter(status -> status.phase != Phase.Superseded && !PlanScopes.isAppliedInPart(change))
                     .map(status -> status.branch)
                     .map(branch -> branch.changeCommit)
                     .ifPresent(changeCommits::add));

@@ -9,6 +9,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.SplitView;
 import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -89,13 +90,14 @@ public final class ChangeSplitter {
         seen.members().forEach(member -> parts.writer().withdraw(member, SourcePullRequests.NEW_COMMIT));
     }
 
-    /** Replacements and a decommission concern the named stack alone. */
+    /** Replacements, repairs and a decommission concern the named stack alone. */
     private static boolean maySplit(ChangeContext context) {
         ChangeSpec spec = context.change().getSpec();
         ChangeOrigin origin = ChangeOrigin.of(context.change());
         return context.settings().hasForge()
                 && takesPart(context.settings().stack().getSpec())
                 && (origin instanceof ChangeOrigin.Branch || origin instanceof ChangeOrigin.Files)
+                && PlanScopes.of(spec).isWhole()
                 && (spec.replace == null || spec.replace.isEmpty())
                 && (spec.intent == null || spec.intent.kind != IntentKind.Decommission);
     }

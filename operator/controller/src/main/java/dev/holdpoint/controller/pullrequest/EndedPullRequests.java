@@ -6,6 +6,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.OnBase;
@@ -58,8 +59,9 @@ final class EndedPullRequests {
             boolean retried = parts.sources().last(context, pull.number()).isPresent();
             if (retried
                     || (pull.state() == PullRequestState.Open
-                            && PullRequestAuthors.arePlanned(
-                                    context.settings().stack().getSpec()))) {
+                            && (status.phase == Phase.Applied
+                                    || PullRequestAuthors.arePlanned(
+                                            context.settings().stack().getSpec())))) {
                 return awaitRetry(context, forge, pull, retried);
             }
         }
@@ -74,7 +76,7 @@ final class EndedPullRequests {
             return finished(context, pull.state(), Optional.of(showEnd(context, forge, pull, "")));
         }
         String note = "";
-        if (status.phase == Phase.Applied) {
+        if (PlanScopes.isAppliedInFull(context.change())) {
             Optional<String> merge = OnBase.since(context, status.branch.changeCommit);
             long comment = showEnd(context, forge, pull, "");
             if (merge.isEmpty()) {

@@ -6,10 +6,11 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import java.util.Optional;
 
-/** After a failed apply, an agent's pull request stays open so that a comment can plan its edits again. */
+/** After a failed or partial apply, an agent's pull request stays open so that a comment can plan its edits again. */
 final class FailedChanges {
     private FailedChanges() {}
 
@@ -18,7 +19,7 @@ final class FailedChanges {
         ApprovalStatus approval = change.getStatus().approval;
         // The ledger names the authors of a pushed branch only with a vote. Without one they could approve the retry.
         boolean authorsKnown = approval != null && !approval.approvers.isEmpty();
-        return change.getStatus().phase == Phase.Failed
+        return (change.getStatus().phase == Phase.Failed || PlanScopes.isAppliedInPart(change))
                 && switch (ChangeOrigin.of(change)) {
                     case ChangeOrigin.Files(var files) -> true;
                     case ChangeOrigin.Branch(var git) -> authorsKnown;
@@ -30,13 +31,14 @@ final class FailedChanges {
     }
 
     /** The retry keeps the failed change's words, and its declarations unless the command has its own. */
-    static void carryOver(ChangeSpec failed, ChangeSpec retry, Optional<CommentCommand.Plan> command) {
+    static void carryOver(InfrastructureChange change, ChangeSpec retry, Optional<CommentCommand.Plan> command) {
+        ChangeSpec failed = change.getSpec();
         retry.title = failed.title;
         retry.reasoning = failed.reasoning;
         if (command.filter(it -> it.decommission() || !it.expected().isEmpty()).isEmpty()) {
             retry.intent = failed.intent;
         }
-        if (retry.replace == null) {
+        if (retry.replace == null && retry.refresh == null && !PlanScopes.isAppliedInPart(change)) {
             retry.replace = failed.replace;
         }
     }

@@ -35,7 +35,8 @@ public record HandMerges(Alarms alarms) {
         String base = context.settings().repository().getSpec().baseBranch;
         String folder = RoundDerivation.folder(context.change());
         String merged = "pull request " + pull.number() + " was merged by hand";
-        if (phase == Phase.Applying || phase == Phase.Applied) {
+        if ((phase == Phase.Applying || phase == Phase.Applied)
+                && !context.change().getSpec().appliesInPart()) {
             if (context.refs()
                     .at(context.baseRef())
                     .flatMap(head -> context.repository().file(head, folder + "REVIEW.md"))

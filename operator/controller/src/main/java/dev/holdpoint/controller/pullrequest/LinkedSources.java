@@ -1,10 +1,10 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.ChangeStatus;
-import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.OnBase;
@@ -41,14 +41,15 @@ final class LinkedSources {
                         source.number,
                         PullRequestNotices.linked(
                                 context.stack(), summary, status.pullRequest.number, status.pullRequest.url));
-        if (status.phase != Phase.Applied) {
+        if (!PlanScopes.isAppliedInFull(context.change())) {
             parts.display()
                     .status(
                             context,
                             forge,
                             pull.get(),
                             source.commit,
-                            new Forge.CommitStatus(PullRequestDisplay.state(status), summary, status.pullRequest.url));
+                            new Forge.CommitStatus(
+                                    PullRequestDisplay.state(context.change()), summary, status.pullRequest.url));
         } else if (pull.get().state() == PullRequestState.Open) {
             OnBase.since(context, status.branch.changeCommit)
                     .ifPresent(merge -> conclude(context, forge, pull.get(), merge));

@@ -31,6 +31,11 @@ record OwnCommands(CommentCommands commands, UnappliedChanges unapplied) {
                     origin instanceof ChangeOrigin.PullRequest ? Problem.ON_ORIGINAL : Problem.AUTOMATIC);
             return false;
         }
+        if (plan.get().request() instanceof CommentCommand.Plan asked
+                && !asked.scope().isWhole()) {
+            commands.reject(discussion, plan.get(), Problem.NO_OPTIONS);
+            return false;
+        }
         commands.reply(
                 discussion,
                 plan.get(),

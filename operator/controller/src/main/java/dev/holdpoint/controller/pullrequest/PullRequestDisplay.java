@@ -22,10 +22,14 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Shows a change's status on its pull request: the comment, the label and the commit status. Writes only what differs. */
 final class PullRequestDisplay {
     private static final Pattern FILE_AND_LINE = Pattern.compile("^([^:]+):([1-9][0-9]{0,8})(?::[0-9]+)?$");
+
+    private static final Pattern PULL_REQUEST = Pattern.compile("^The change \\S+ \\(pull request ([0-9]+)\\)");
 
     /** More than any forge's comment has room for, so that the comment says when the diff is cut. */
     private static final int MAX_DIFF = 1 << 20;
@@ -60,7 +64,7 @@ final class PullRequestDisplay {
                 comment,
                 List.of(context.change()),
                 new Forge.CommitStatus(
-                        state(status),
+                        state(context.change()),
                         new PullRequestText(context.change()).summary(),
                         pull.url(),
                         annotations(status)));
@@ -127,12 +131,21 @@ final class PullRequestDisplay {
             return "To plan again from the state as it is now, comment `/holdpoint plan`"
                     + (PlanHeads.isOnSource(change) || !ordinary ? "." : " on the original pull request.");
         }
-        boolean undeclared = status.phase == Phase.Refused
-                && status.findings != null
-                && status.findings.stream().anyMatch(finding -> "undeclared-effect".equals(finding.rule));
-        return ordinary && undeclared
-                ? "To declare an effect on a pull request, comment for example `/holdpoint plan -expect=delete:1`."
-                : "";
+        return undoneChanges(status);
+    }
+
+    /** Links the pull requests whose partial apply this plan undoes. A review is derived without the forge, so it has only their numbers. */
+    private static String undoneChanges(ChangeStatus status) {
+        String links = Stream.ofNullable(status.findings)
+                .flatMap(List::stream)
+                .filter(finding -> "partly-applied".equals(finding.rule)
+                        && status.pullRequest != null
+                        && status.pullRequest.url != null)
+                .flatMap(finding -> PULL_REQUEST.matcher(finding.saw).results().limit(1))
+                .map(number -> status.pullRequest.url.replaceFirst("[0-9]+$", number.group(1)))
+                .distinct()
+                .collect(Collectors.joining(" and "));
+        return links.isEmpty() ? "" : "This plan undoes work of " + links + " that was applied but not merged.";
     }
 
     /** The findings that name a line of a file. */
@@ -208,11 +221,12 @@ final class PullRequestDisplay {
     }
 
     /** Green only after the apply, so that a required status keeps the merge button off until then. See also {@link AdviceStatus}. */
-    static Forge.CommitStatus.State state(ChangeStatus status) {
-        return switch (status.phase) {
+    static Forge.CommitStatus.State state(InfrastructureChange change) {
+        return switch (change.getStatus().phase) {
             case Pending, Open, Planning, AwaitingApproval, Approved, Applying, Reviewed, Merged ->
                 Forge.CommitStatus.State.PENDING;
-            case Applied -> Forge.CommitStatus.State.SUCCESS;
+            case Applied ->
+                change.getSpec().appliesInPart() ? Forge.CommitStatus.State.PENDING : Forge.CommitStatus.State.SUCCESS;
             case Refused, Rejected, Failed, Withdrawn, Superseded, Expired -> Forge.CommitStatus.State.FAILURE;
         };
     }

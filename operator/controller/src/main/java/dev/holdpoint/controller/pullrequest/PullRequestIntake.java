@@ -8,6 +8,7 @@ import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
@@ -129,7 +130,8 @@ final class PullRequestIntake {
                 ? parts.changes().find(name[0], name[1])
                 : Optional.empty();
         return first.filter(change -> Revisions.number(change).equals(Optional.of(pull.number()))
-                        && ChangeGroup.phase(change) != Phase.Superseded)
+                        && ChangeGroup.phase(change) != Phase.Superseded
+                        && change.getStatus().pullRequest.state != PullRequestState.Detached)
                 .or(() -> Optional.of(DESCRIPTION.matcher(pull.body()))
                         .filter(Matcher::lookingAt)
                         .flatMap(marker -> parts.changes().byUid(marker.group(1))))
@@ -237,9 +239,8 @@ final class PullRequestIntake {
     private static Optional<AffectedStacks.Affected> retried(
             IntakeSubject subject, List<AffectedStacks.Affected> affected) {
         return subject.failed()
-                .filter(failed -> subject.last()
-                        .filter(last -> ChangeGroup.phase(last) == Phase.Applied)
-                        .isEmpty())
+                .filter(failed ->
+                        subject.last().filter(PlanScopes::isAppliedInFull).isEmpty())
                 .map(ChangeGroup::stack)
                 .flatMap(name -> affected.stream()
                         .filter(it -> it.stack().name().equals(name))

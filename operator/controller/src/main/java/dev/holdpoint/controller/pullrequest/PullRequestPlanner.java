@@ -8,6 +8,7 @@ import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.controller.pullrequest.AffectedStacks.Affected;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Withdrawals;
@@ -146,6 +147,10 @@ record PullRequestPlanner(
             parts.commands().reply(subject.discussion(), asked, GroupText::noReplace);
             return Optional.empty();
         }
+        if (!selection.group().isEmpty() && !plan.scope().isWhole()) {
+            parts.commands().reject(subject.discussion(), asked, Problem.SEVERAL_STACKS);
+            return Optional.empty();
+        }
         return Optional.of(plan);
     }
 
@@ -216,11 +221,12 @@ record PullRequestPlanner(
                         .agentOf(subject.discussion().account(subject.pull().author()))
                         .isPresent();
         spec.intent = SourceChanges.intent(!byAgent, command);
+        command.ifPresent(it -> PlanScopes.write(it.scope(), spec));
         spec.replace = command.map(CommentCommand.Plan::replace)
                 .filter(addresses -> !addresses.isEmpty())
                 .orElse(null);
         (subject.split() ? Optional.of(subject.context().change()) : subject.failed())
-                .ifPresent(own -> FailedChanges.carryOver(own.getSpec(), spec, command));
+                .ifPresent(own -> FailedChanges.carryOver(own, spec, command));
         Optional<InfrastructureChange> before = subject.group().flatMap(group -> group.find(stack));
         // Nobody asked for a follow-up, so it keeps the effects that were declared for its commit.
         before.filter(last -> command.isEmpty()

@@ -12,6 +12,7 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
@@ -151,7 +152,7 @@ public final class PullRequestRole implements Role {
         if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) {
             links.link(context, forge);
         }
-        Optional<InfrastructureChange> heir = revisions.heir(change);
+        Optional<InfrastructureChange> heir = revisions.heir(change).filter(any -> !isRetried(context, change));
         if (heir.isPresent()
                 && pull.filter(it -> it.state() == PullRequestState.Open).isPresent()) {
             return handOver(context, forge, heir.get());
@@ -199,6 +200,14 @@ public final class PullRequestRole implements Role {
                         .isPresent());
     }
 
+    /** Whether a comment has planned the pull request again after a partial apply, so that no revision can have it. */
+    private boolean isRetried(ChangeContext context, InfrastructureChange change) {
+        return PlanScopes.isAppliedInPart(change)
+                && Revisions.number(change)
+                        .flatMap(number -> parts.sources().last(context, number))
+                        .isPresent();
+    }
+
     /** The earlier comment stays, so that the discussion below it keeps its subject. */
     private Duration handOver(ChangeContext context, Forge forge, InfrastructureChange heir) {
         boolean taken = Revisions.number(heir).isPresent();
@@ -217,8 +226,9 @@ public final class PullRequestRole implements Role {
             return RequeueIntervals.IDLE;
         }
         PullRequestText text = new PullRequestText(context.change());
-        Optional<InfrastructureChange> older = revisions.toContinue(context.change());
-        if (older.filter(it -> ChangeGroup.phase(it) != Phase.Superseded).isPresent()) {
+        Optional<InfrastructureChange> older =
+                revisions.toContinue(context.change()).filter(it -> !isRetried(context, it));
+        if (older.filter(it -> !Revisions.handsOver(it)).isPresent()) {
             return RequeueIntervals.AGAIN;
         }
         Optional<Forge.PullRequest> inherited =

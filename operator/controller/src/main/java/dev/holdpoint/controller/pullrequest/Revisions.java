@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -19,7 +20,7 @@ public record Revisions(
         return predecessor
                 .apply(change)
                 .filter(older -> !(ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) && hasOwnOpen(older))
-                .filter(older -> ChangeGroup.phase(older) == Phase.Superseded
+                .filter(older -> handsOver(older)
                         ? successor
                                 .apply(older)
                                 .filter(newer -> newer.getMetadata()
@@ -28,6 +29,11 @@ public record Revisions(
                                 .isPresent()
                         : ChangeGroup.phase(older) != Phase.Applying
                                 && !Phases.stage(ChangeGroup.phase(older)).isEnd());
+    }
+
+    /** Whether the change has ended in a way that lets its revision have the pull request. */
+    static boolean handsOver(InfrastructureChange change) {
+        return ChangeGroup.phase(change) == Phase.Superseded || PlanScopes.isAppliedInPart(change);
     }
 
     private static boolean hasOwnOpen(InfrastructureChange change) {
@@ -41,9 +47,8 @@ public record Revisions(
     /** The revision that has taken this change's pull request over, or will. */
     Optional<InfrastructureChange> heir(InfrastructureChange change) {
         return Optional.of(change)
-                .filter(it -> ChangeGroup.phase(it) == Phase.Superseded
-                        && hasOwnOpen(it)
-                        && !(ChangeOrigin.of(it) instanceof ChangeOrigin.PullRequest))
+                .filter(it ->
+                        handsOver(it) && hasOwnOpen(it) && !(ChangeOrigin.of(it) instanceof ChangeOrigin.PullRequest))
                 .flatMap(successor)
                 .filter(newer -> number(newer)
                         .map(change.getStatus().pullRequest.number::equals)

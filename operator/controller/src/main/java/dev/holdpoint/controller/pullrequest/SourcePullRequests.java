@@ -8,6 +8,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.controller.pullrequest.PullRequestDisplay.Shown;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.UntrustedRef;
 import dev.holdpoint.reconcile.Phases;
@@ -240,7 +241,7 @@ final class SourcePullRequests {
         parts.handMerges().check(context, pull);
         PullRequestState state = pull.state() == PullRequestState.Open ? PullRequestState.Detached : pull.state();
         String note = "";
-        if (status.phase == Phase.Applied && pull.state() == PullRequestState.Open) {
+        if (PlanScopes.isAppliedInFull(context.change()) && pull.state() == PullRequestState.Open) {
             Optional<String> merge = OnBase.since(context, status.branch.changeCommit);
             if (merge.isEmpty()) {
                 show(context, forge, pull, "", Shown::comment);
@@ -255,8 +256,8 @@ final class SourcePullRequests {
                 state = refusal.isEmpty() ? PullRequestState.Merged : state;
             }
         }
-        boolean merged = status.phase == Phase.Applied && state == PullRequestState.Merged;
-        boolean intakeSetsStatus = status.phase == Phase.Applied
+        boolean merged = PlanScopes.isAppliedInFull(context.change()) && state == PullRequestState.Merged;
+        boolean intakeSetsStatus = PlanScopes.isAppliedInFull(context.change())
                 || Withdrawals.reason(context.change()).filter(NO_EDITS::equals).isPresent();
         Optional<String> head = intakeSetsStatus ? Optional.empty() : ownHead(context, pull);
         long comment = show(context, forge, pull, note, shown -> {

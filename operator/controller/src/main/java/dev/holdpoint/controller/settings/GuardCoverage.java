@@ -15,6 +15,7 @@ import dev.holdpoint.review.derive.EffectivePolicies;
 import dev.holdpoint.review.derive.Lift;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,14 +98,20 @@ final class GuardCoverage {
                 .collect(
                         Collectors.toMap(address -> address, address -> catalog.facts(Address.type(address), address)));
         Set<String> covered = covered(guard, resources);
+        // A bound lift may be for a resource that no guard covers, or that is yet to be imported.
+        Set<String> liftable = new HashSet<>(covered);
+        Stream.ofNullable(spec.lifts)
+                .flatMap(List::stream)
+                .filter(lift -> lift.resource != null && lift.effects != null)
+                .forEach(lift -> liftable.add(lift.address));
         return new Cover(
                 covered.size(),
                 lifted.stream()
-                        .filter(covered::contains)
+                        .filter(liftable::contains)
                         .sorted()
                         .limit(MOST_NAMED)
                         .toList(),
-                missing(guard, spec, resources, covered));
+                missing(guard, spec, resources, liftable));
     }
 
     private static Set<String> covered(Guard guard, Map<String, TypeFacts> resources) {

@@ -12,6 +12,7 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.OrderHistory;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
@@ -21,6 +22,7 @@ import dev.holdpoint.settings.LiftHistory;
 import dev.holdpoint.settings.SettingsReferences;
 import dev.holdpoint.settings.StagingSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -182,7 +184,8 @@ final class RepositorySettingsReporter {
 
     /** Says how much a guard protects; true when that is news. */
     private boolean covers(DeletionGuard guard, GuardStatus status, History history) {
-        Optional<GuardCoverage.Cover> cover = coverage.of(guard, LiftHistory.of(history, guard));
+        Optional<GuardCoverage.Cover> cover = coverage.of(
+                guard, LiftHistory.unused(new OrderHistory(history, guard.getSpec().stack, "", Instant.MAX), guard));
         if (cover.isEmpty()
                 || (Objects.equals(status.covered, cover.get().covered())
                         && cover.get().lifted().equals(status.lifted)

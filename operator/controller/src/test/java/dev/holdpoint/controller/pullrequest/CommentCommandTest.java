@@ -3,6 +3,7 @@ package dev.holdpoint.controller.pullrequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.EffectName;
+import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CommentCommandTest {
     private static final CommentCommand.Plan PLAN =
-            new CommentCommand.Plan(Optional.empty(), List.of(), Map.of(), false);
+            new CommentCommand.Plan(Optional.empty(), List.of(), Map.of(), false, PlanScope.WHOLE);
 
     private static Optional<CommentCommand.Request> read(String text) {
         return CommentCommand.of(new Forge.UserComment(1, 2, text, Instant.EPOCH, false))
@@ -47,7 +48,11 @@ class CommentCommandTest {
                         read(
                                 "/holdpoint plan -- -replace='a.b[\"x y\"]' --replace=\"c.d\" -replace=c.d -expect=Delete:3 -decommission"))
                 .contains(new CommentCommand.Plan(
-                        Optional.empty(), List.of("a.b[\"x y\"]", "c.d"), Map.of(EffectName.Delete, 3), true));
+                        Optional.empty(),
+                        List.of("a.b[\"x y\"]", "c.d"),
+                        Map.of(EffectName.Delete, 3),
+                        true,
+                        PlanScope.WHOLE));
     }
 
     @Test

@@ -51,6 +51,10 @@ public final class ReplaceAddresses {
                 .toList();
     }
 
+    static Optional<String> problemAsTarget(String address) {
+        return MODULE.matcher(address).matches() ? Optional.empty() : problem(address);
+    }
+
     private static Optional<String> problem(String address) {
         if (RESOURCE.matcher(address).matches()) {
             return Optional.empty();

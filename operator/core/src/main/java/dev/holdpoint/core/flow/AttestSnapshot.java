@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param intent the pod that the ledger lets claim the order
  * @param endRecorded whether the ledger records the end
  * @param unrecordedRefusal whether the round was refused and the ledger does not record that yet
- * @param mergedSeen whether the edits are on the base branch, seen in Git
+ * @param mergedSeen whether the edits are on the base branch, seen in Git; also true after a partial apply, which merges nothing
  * @param unmerged whether the stack still waits for this order's merge
  * @param groupHold why the other stacks that are planned together with this one delay its order
  * @param stop whether a person has stopped the apply

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.flow;
 
 import dev.holdpoint.core.apply.StackMode;
+import dev.holdpoint.core.change.Requested;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,8 @@ import java.util.Optional;
  * @param expires when the change ends, decided or not, unless it was applied
  * @param settings whether the settings are in force
  * @param source the edits and the branch
- * @param fixed whether the edits can never change: they are inline, or the change names one commit
+ * @param requested how the change was requested
+ * @param partial whether the plan has targets or only refreshes, so that the edits are not merged
  * @param basis whether the inputs of the round's plan are still current
  * @param plan the plan run
  * @param render the render run
@@ -52,7 +54,8 @@ public record ControllerSnapshot(
         Optional<Instant> expires,
         SettingsStanding settings,
         SourceStatus source,
-        boolean fixed,
+        Requested requested,
+        boolean partial,
         Basis basis,
         Run plan,
         Run render,

@@ -7,6 +7,9 @@ final class EndFlow {
     private EndFlow() {}
 
     static FlowDecision<Step> applied(ControllerSnapshot seen, Instant now) {
+        if (seen.partial()) {
+            return ended(seen);
+        }
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return new FlowDecision<>(new Step.Wait(), "applied, and cannot be merged: " + not.why(), Actor.PLATFORM);
         }
@@ -33,7 +36,7 @@ final class EndFlow {
         }
         // Deleting the branch closes the pull request, which can then no longer be marked as merged.
         return seen.pullRequestOpen()
-                ? tidying(seen, new Step.AwaitPullRequest(), "", Actor.HOLDPOINT)
+                ? tidying(seen, new Step.AwaitPullRequest(), "", seen.partial() ? Actor.NOBODY : Actor.HOLDPOINT)
                 : tidying(seen, new Step.CleanUp(), "; deleting its branch and tags", Actor.NOBODY);
     }
 
@@ -52,8 +55,11 @@ final class EndFlow {
                 seen.supersededBy().map(other -> "superseded by " + other).orElse("superseded");
             case EXPIRED -> Flow.expired(seen);
             case MERGED -> ObserveFlow.MERGED;
-            case APPLIED -> "applied and merged";
-            case FAILED -> seen.failure().orElse("the apply run failed; open a new change");
+            case APPLIED ->
+                seen.partial() ? "applied as a repair; edits are merged only after a full plan" : "applied and merged";
+            case FAILED ->
+                seen.failure()
+                        .orElse("the apply run failed; " + seen.requested().planAgain());
             case NEW, PENDING, OPEN, PLANNING, REFUSED, AWAITING_APPROVAL, REJECTED, APPROVED, APPLYING, REVIEWED ->
                 "ended";
         };

@@ -20,8 +20,6 @@ public final class Flow {
      */
     public static final int MAX_WAITING_RENDERS = 8;
 
-    static final String NEW_CHANGE = "open a new change that names this one in spec.supersedes";
-
     private Flow() {}
 
     /** Decides the one next step. */
@@ -141,7 +139,7 @@ public final class Flow {
         if (seen.mode() == StackMode.OBSERVE) {
             return ObserveFlow.stays(seen, ObserveFlow.REFUSED, Actor.REQUESTER);
         }
-        String better = seen.fixed() ? NEW_CHANGE : "push a corrected version";
+        String better = seen.requested().revise();
         return newRound(seen, "refused; " + better + ", or withdraw", Actor.REQUESTER);
     }
 

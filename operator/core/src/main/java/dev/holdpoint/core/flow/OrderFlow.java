@@ -139,7 +139,7 @@ final class OrderFlow {
         return stuck.podUid().isEmpty()
                 ? decision(
                         new AttestStep.MarkFailed(
-                                Done.NOTHING, why + "; nothing was applied; when pods start again, open a new change"),
+                                Done.NOTHING, why + "; nothing was applied; when pods start again, plan it again"),
                         why,
                         Actor.PLATFORM)
                 : decision(new AttestStep.RemoveUnstartedPod(stuck.podUid()), why + "; it is removed", Actor.PLATFORM);

@@ -2,7 +2,6 @@ package dev.holdpoint.core.flow;
 
 import static dev.holdpoint.core.flow.Flow.MAX_ATTEMPTS;
 import static dev.holdpoint.core.flow.Flow.MAX_WAITING_RENDERS;
-import static dev.holdpoint.core.flow.Flow.NEW_CHANGE;
 import static dev.holdpoint.core.flow.Flow.decision;
 import static dev.holdpoint.core.flow.Flow.newRound;
 import static dev.holdpoint.core.flow.Flow.refuse;
@@ -215,17 +214,15 @@ final class PlanningFlow {
     }
 
     private static String corrected(ControllerSnapshot seen) {
-        return "Correct the configuration and " + (seen.fixed() ? NEW_CHANGE : "push it again") + ".";
+        return "Correct the configuration and " + seen.requested().revise() + ".";
     }
 
     /** The same edits, pushed once more, begin no round. */
     private static String correctedOrLater(ControllerSnapshot seen) {
-        String tried = "It was planned " + MAX_ATTEMPTS + " times. ";
-        return seen.fixed()
-                ? tried + "Correct the configuration, or wait until the provider's API responds; then " + NEW_CHANGE
-                        + "."
-                : tried + "Correct the configuration and push it again, or wait until the provider's API responds;"
-                        + " then, for the same edits, " + NEW_CHANGE + ".";
+        return "It was planned " + MAX_ATTEMPTS + " times. If the provider's API was unavailable, "
+                + seen.requested().planAgain()
+                + ". If the error is in the configuration, correct it. If the provider can no longer read a resource, replace its block with a `removed` block that has `destroy = false`, and "
+                + seen.requested().planWithoutRefresh() + " (docs/changes/remove-move-repair.md).";
     }
 
     /** What the engine said, with what this requester can do about it. */

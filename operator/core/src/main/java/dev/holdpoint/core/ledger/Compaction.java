@@ -2,6 +2,8 @@ package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.core.verdict.input.OrderEffects;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Selects the entries that a checkpoint carries. Readers recompute the selection, so changing it needs a new format.
@@ -23,6 +26,9 @@ final class Compaction {
 
     private final History history;
     private final CheckpointNeeds needs;
+
+    /** No open or future plan is older. */
+    private final Instant oldestPlan;
 
     /** The UIDs of the changes that are carried. */
     private final Set<String> changes = new HashSet<>();
@@ -45,6 +51,8 @@ final class Compaction {
         private final NavigableMap<Long, String> orders = new TreeMap<>();
 
         private final Set<String> providers = new HashSet<>();
+        private final Set<String> imported = new HashSet<>();
+        private boolean summed;
         private long serial = -1;
         private Optional<String> newestState = Optional.empty();
         private Optional<String> lastLoss = Optional.empty();
@@ -59,6 +67,13 @@ final class Compaction {
     private Compaction(History history, CheckpointNeeds needs) {
         this.history = history;
         this.needs = needs;
+        this.oldestPlan = Stream.concat(
+                        Stream.of(needs.horizon()),
+                        history.entries().stream()
+                                .filter(it -> needs.plans().contains(it.digest()))
+                                .map(Entry::time))
+                .min(Instant::compareTo)
+                .orElseThrow();
     }
 
     static List<Proven> carried(History history, CheckpointNeeds needs) {
@@ -127,6 +142,9 @@ final class Compaction {
     private void follow(Proven proven) {
         if (proven.fact() instanceof PlanApproved approved) {
             ordered(approved);
+            if (approved.effects().isPresent()) {
+                summed(approved, proven.entry().time());
+            }
         } else if (proven.fact() instanceof ChangeEnded end) {
             end.order().ifPresent(order -> ended(end, order.place()));
         }
@@ -148,6 +166,18 @@ final class Compaction {
         }
     }
 
+    /** Carries the summaries that {@link OrderHistory} reads. Checkpoints of earlier releases follow no entry that has one. */
+    private void summed(PlanApproved approved, Instant time) {
+        Baseline baseline = baselines.get(approved.place().stack());
+        boolean newTypes = baseline.imported.addAll(approved.summed(OrderEffects.Kind.IMPORT));
+        boolean recentLift = !approved.summed(OrderEffects.Kind.LIFT).isEmpty()
+                && time.plus(OrderHistory.LONGEST_LIFT).isAfter(oldestPlan);
+        if (!baseline.summed || newTypes || recentLift) {
+            changes.add(approved.template().subject().uid());
+        }
+        baseline.summed = true;
+    }
+
     private void ended(ChangeEnded end, PlanApproved.Place place) {
         String uid = end.subject().uid();
         Baseline baseline = baselines.computeIfAbsent(place.stack(), any -> new Baseline());
@@ -157,7 +187,7 @@ final class Compaction {
                         .flatMap(PlanApproved::staging)
                         .filter(StagingRecord::stateOnly)
                         .isPresent();
-        if (end.end() == ChangeEnded.End.APPLIED && !stateOnly) {
+        if (history.isFullApply(end) && !stateOnly) {
             baseline.orders.headMap(place.order()).clear();
         }
         end.state().filter(move -> move.serialAfter() > baseline.serial).ifPresent(move -> {

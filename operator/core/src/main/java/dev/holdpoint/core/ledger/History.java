@@ -74,6 +74,15 @@ public interface History {
     /** The plan that this order of this stack was given to. */
     Optional<PlanApproved> approval(PlanApproved.Place place);
 
+    /** Whether a change ended with the apply of its whole configuration, an import or a restore. */
+    default boolean isFullApply(ChangeEnded end) {
+        return end.end() == ChangeEnded.End.APPLIED
+                && end.order()
+                        .flatMap(order -> approval(order.place()))
+                        .filter(PlanApproved::isPartial)
+                        .isEmpty();
+    }
+
     /** The newest state of this stack that any end of a change shows; empty when none does. */
     Optional<ChangeEnded.StateMove> lastState(String stack);
 

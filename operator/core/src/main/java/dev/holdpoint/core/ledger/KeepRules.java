@@ -83,7 +83,7 @@ public record KeepRules(History history, VoteContext earlier, VoteContext curren
                 .size();
         return all.subList(from, to).stream()
                 .flatMap(it -> it.fact() instanceof ChangeEnded end ? Stream.of(end) : Stream.empty())
-                .filter(end -> end.end() == ChangeEnded.End.APPLIED
+                .filter(end -> history.isFullApply(end)
                         && end.order()
                                 .filter(it -> it.place().stack().equals(current.stack()))
                                 .isPresent())

@@ -49,8 +49,8 @@ public final class LedgerFolder {
     /** Most bytes of an entry or its signature. */
     public static final int MAX_TEXT = 65_536;
 
-    /** Most attachments of one entry. */
-    public static final int MAX_ATTACHMENTS = 8;
+    /** Most attachments of one entry. An approval with the evidence of every hold has ten. */
+    public static final int MAX_ATTACHMENTS = 16;
 
     /** A checkpoint is split into files of a few megabytes. */
     private static final int MAX_CHECKPOINT_FILES = 64;

@@ -8,10 +8,12 @@ import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.RoundBasis;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.verdict.input.OrderEffects;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -26,6 +28,7 @@ import java.util.TreeMap;
  * @param staging present if the stack names a staging stack, or is one
  * @param providers present if a person allowed providers that the stack does not list
  * @param basis present if the stack's policies keep approvals
+ * @param effects empty in an entry of an earlier release
  */
 public record PlanApproved(
         ApprovalStatement template,
@@ -36,7 +39,8 @@ public record PlanApproved(
         List<RecoveryEvidence> recovery,
         Optional<StagingRecord> staging,
         Optional<ProviderPermission> providers,
-        Optional<RoundBasis> basis)
+        Optional<RoundBasis> basis,
+        Optional<OrderEffects> effects)
         implements Fact {
     /** The template, not filled in. */
     public static final String TEMPLATE = "template.txt";
@@ -120,7 +124,8 @@ public record PlanApproved(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                poll.basis());
+                poll.basis(),
+                Optional.empty());
     }
 
     /** Without evidence of any hold. */
@@ -134,21 +139,71 @@ public record PlanApproved(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
     public PlanApproved withRecovery(List<RecoveryEvidence> evidence) {
-        return new PlanApproved(template, previewCommit, place, ballot, review, evidence, staging, providers, basis);
+        return new PlanApproved(
+                template, previewCommit, place, ballot, review, evidence, staging, providers, basis, effects);
     }
 
     public PlanApproved with(StagingRecord evidence) {
         return new PlanApproved(
-                template, previewCommit, place, ballot, review, recovery, Optional.of(evidence), providers, basis);
+                template,
+                previewCommit,
+                place,
+                ballot,
+                review,
+                recovery,
+                Optional.of(evidence),
+                providers,
+                basis,
+                effects);
     }
 
     public PlanApproved with(ProviderPermission permission) {
         return new PlanApproved(
-                template, previewCommit, place, ballot, review, recovery, staging, Optional.of(permission), basis);
+                template,
+                previewCommit,
+                place,
+                ballot,
+                review,
+                recovery,
+                staging,
+                Optional.of(permission),
+                basis,
+                effects);
+    }
+
+    public PlanApproved with(OrderEffects summary) {
+        return new PlanApproved(
+                template,
+                previewCommit,
+                place,
+                ballot,
+                review,
+                recovery,
+                staging,
+                providers,
+                basis,
+                Optional.of(summary));
+    }
+
+    /** For a table of the ledger; empty for an ordinary plan. */
+    public String remarks() {
+        int lost = summed(OrderEffects.Kind.NO_BACKUP).size();
+        return (isPartial() ? "; a partial plan" : "") + (lost == 0 ? "" : "; destroys data of which no backup exists");
+    }
+
+    /** The summary's entries of one kind. */
+    public Set<String> summed(OrderEffects.Kind kind) {
+        return effects.orElse(OrderEffects.NONE).of(kind);
+    }
+
+    /** Whether the plan has targets or only refreshes. Its commit is never merged, and is no baseline. */
+    public boolean isPartial() {
+        return !summed(OrderEffects.Kind.PARTIAL).isEmpty();
     }
 
     /** The approved round, with the requester and authors that its votes name. */
@@ -179,7 +234,8 @@ public record PlanApproved(
                 RecoveryEvidence.read(in),
                 StagingRecord.read(in),
                 ProviderPermission.read(in),
-                VoteContextRecord.readBasis(in));
+                VoteContextRecord.readBasis(in),
+                OrderEffectsFile.read(in));
     }
 
     private static Optional<AutoApproval> cover(FactReader in) {
@@ -231,12 +287,13 @@ public record PlanApproved(
         review.text().ifPresent(text -> files.put(REVIEW, text));
         staging.ifPresent(it -> it.addAttachments(this, files));
         providers.ifPresent(it -> it.addAttachments(this, files));
+        effects.ifPresent(it -> files.put(OrderEffectsFile.NAME, OrderEffectsFile.render(it)));
         return files;
     }
 
     @Override
     public Fact remembered() {
         return new PlanApproved(
-                template, previewCommit, place, ballot, review.named(), recovery, staging, providers, basis);
+                template, previewCommit, place, ballot, review.named(), recovery, staging, providers, basis, effects);
     }
 }

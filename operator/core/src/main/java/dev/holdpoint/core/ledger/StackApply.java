@@ -1,6 +1,7 @@
 package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.verdict.input.OrderEffects;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -90,13 +91,15 @@ public record StackApply(PlanApproved approved, SettingsDocument settings, Resul
         return new StackApply(approved, settings, Result.UNMERGED, entry, time);
     }
 
+    /** Whether it applied the whole configuration. */
     public boolean succeeded() {
-        return result == Result.APPLIED || result == Result.UNMERGED;
+        return (result == Result.APPLIED || result == Result.UNMERGED) && !approved.isPartial();
     }
 
     /** Whether it is known to have stored a state without applying the configuration. */
     public boolean isStateOnly() {
-        return approved.staging().filter(StagingRecord::stateOnly).isPresent();
+        return approved.staging().filter(StagingRecord::stateOnly).isPresent()
+                || approved.summed(OrderEffects.Kind.PARTIAL).contains(OrderEffects.REFRESH_ONLY);
     }
 
     /** As namespace/name. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.plan;
 
+import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.text.Frozen;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.Map;
  * @param providers the provider configuration that refreshed each resource of the stored state, by its new address,
  *     including resources that it did not find
  * @param configuration that it was planned from
- * @param targeted whether it was made with targets or excludes
+ * @param scope its targets, and whether it only refreshes; no plan file records a skipped refresh
  * @param destroys whether it was made to destroy all that there is
  * @param foreign whether something other than a Holdpoint run made it; such a plan can be judged but never applied
  */
@@ -24,11 +25,17 @@ public record PlanContents(
         Map<String, StateResource> held,
         Map<String, String> providers,
         ConfigurationSnapshot configuration,
-        boolean targeted,
+
+        PlanScope scope,
         boolean destroys,
         boolean foreign) {
     public PlanContents {
         held = Frozen.map(held);
         providers = Frozen.map(providers);
+    }
+
+    /** Whether it was made with targets or excludes. */
+    public boolean targeted() {
+        return !scope.targets().isEmpty();
     }
 }

@@ -67,6 +67,11 @@ public record PlannedAction(
         return reason.equals("replace_because_tainted");
     }
 
+    /** Its address in the state, before any move. */
+    public String stateAddress() {
+        return previousAddress.orElse(address);
+    }
+
     /** Whether its address changes, alone or with other things. */
     public boolean moves() {
         return previousAddress.isPresent();

@@ -61,4 +61,16 @@ public record ResourceIdentity(String type, String id, String widely) {
     public Stream<String> keys() {
         return Stream.of(id, widely).filter(name -> !name.isEmpty()).map(name -> type + " " + name);
     }
+
+    /** Both names, since an update can change one and keep the other. */
+    public String label() {
+        return id.isEmpty() || widely.isEmpty() ? id + widely : id.equals(widely) ? id : widely + " (" + id + ")";
+    }
+
+    /** Whether the engine marks one of the names in these values as sensitive. */
+    public static boolean isMarked(Value values) {
+        return values instanceof Value.Secret
+                || Stream.concat(Stream.of("id"), WIDELY.stream())
+                        .anyMatch(name -> values.at(name).getFirst() instanceof Value.Secret);
+    }
 }

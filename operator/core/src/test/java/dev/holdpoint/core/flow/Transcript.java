@@ -1,6 +1,7 @@
 package dev.holdpoint.core.flow;
 
 import dev.holdpoint.core.apply.StackMode;
+import dev.holdpoint.core.change.Requested;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -59,7 +60,12 @@ final class Transcript {
                 Optional.ofNullable(f.get("expires")).map(Instant::parse),
                 settings(f),
                 source(f.getOrDefault("source", "built")),
-                f.getOrDefault("edits", "pushed").equals("fixed"),
+                switch (f.getOrDefault("edits", "pushed")) {
+                    case "fixed" -> Requested.PROPOSAL;
+                    case "pull-request" -> Requested.PULL_REQUEST;
+                    default -> Requested.BRANCH;
+                },
+                f.containsKey("partial"),
                 basis(f),
                 run(f.getOrDefault("plan", "none")),
                 run(f.getOrDefault("render", "none")),

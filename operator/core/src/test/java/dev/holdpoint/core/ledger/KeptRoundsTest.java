@@ -98,7 +98,8 @@ class KeptRoundsTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                poll.basis());
+                poll.basis(),
+                Optional.empty());
     }
 
     private void another(ChangeEnded.End end, Optional<RoundBasis> basis) {

@@ -99,6 +99,7 @@ public final class ChangeBranch {
                     context.change(),
                     context.settings(),
                     context.lifts(plan),
+                    context.earlierOrders(plan),
                     rules(context, plan),
                     remarks(context, plan),
                     RosterNames.of(

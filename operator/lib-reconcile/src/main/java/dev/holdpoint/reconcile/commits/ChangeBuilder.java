@@ -17,6 +17,7 @@ import dev.holdpoint.core.intake.Requester;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.CommitDraft.FileWrite;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.review.scan.StackScope;
@@ -74,10 +75,12 @@ public final class ChangeBuilder {
                     "base-rewritten",
                     target.branch(),
                     "the base branch was rewritten and no longer holds the commit that this change stands on.",
-                    "Create the change again."));
+                    "To plan on the new base, "
+                            + ChangeOrigin.of(change).requested().planAgain() + "."));
         }
         Edits edits = edits(change, target, refs);
         findings.addAll(ReplaceAddresses.findings(spec.replace));
+        findings.addAll(PlanScopes.findings(spec));
         findings.addAll(edits.findings());
         if (!findings.isEmpty()) {
             return new BuildResult.Refused(findings.stream().distinct().toList());

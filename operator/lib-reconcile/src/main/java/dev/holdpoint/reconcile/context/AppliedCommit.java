@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The commit last applied to a stack, as the ledger records it. A state import counts as an apply; a restore and a failed apply do not.
+ * The commit last applied to a stack, as the ledger records it. A state import counts as an apply; a restore and a failed or partial apply do not.
  *
  * @param archive the head of {@link Repository#APPLIED}, which keeps the change commit after a squash or a rebase
  */
@@ -41,7 +41,7 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, O
         Map<String, AppliedCommit> last = new HashMap<>();
         for (Proven entry : entries) {
             if (entry.fact() instanceof ChangeEnded ended
-                    && ended.end() == ChangeEnded.End.APPLIED
+                    && history.isFullApply(ended)
                     && ended.restoredFrom().isEmpty()) {
                 ended.order()
                         .flatMap(order -> history.approval(order.place()))

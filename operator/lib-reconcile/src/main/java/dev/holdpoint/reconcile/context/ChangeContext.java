@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile.context;
 
 import dev.holdpoint.api.ChangeRef;
+import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackState;
@@ -13,9 +14,12 @@ import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Interventions;
+import dev.holdpoint.core.ledger.OrderHistory;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.core.verdict.input.EarlierOrders;
+import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
@@ -31,6 +35,7 @@ import dev.holdpoint.settings.RosterHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -179,12 +184,34 @@ public record ChangeContext(
     public GuardLifts lifts(InfrastructurePlan plan) {
         GuardLifts lifts = new GuardLifts(settings.guards().stream()
                 .collect(Collectors.toMap(
-                        guard -> guard.getMetadata().getName(), guard -> LiftHistory.of(history, guard))));
+                        guard -> guard.getMetadata().getName(), guard -> LiftHistory.unused(orders(plan), guard))));
         // By the API server's word: the controller might name an old ledger.
         Instant planned = Instant.parse(plan.getMetadata().getCreationTimestamp());
         return LiftHistory.lastLoss(history, stack(), uid(), planned)
                 .map(lifts::after)
                 .orElse(lifts);
+    }
+
+    private OrderHistory orders(InfrastructurePlan plan) {
+        return new OrderHistory(
+                history, stack(), uid(), Instant.parse(plan.getMetadata().getCreationTimestamp()));
+    }
+
+    /** The stack's earlier orders, as the ledger had them when the plan was made. */
+    public EarlierOrders earlierOrders(InfrastructurePlan plan) {
+        ChangeSpec spec = change.getSpec();
+        return orders(plan)
+                .read(
+                        AutoApprovalHistory.upTo(
+                                history.proven(),
+                                Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse)),
+                        plan.getSpec().round,
+                        Objects.requireNonNullElse(plan.getSpec().serial, 0L),
+                        apply -> spec.source.pullRequest == null
+                                ? apply.change().equals(change.getMetadata().getNamespace() + "/" + spec.supersedes)
+                                : apply.approved()
+                                        .summed(OrderEffects.Kind.PULL_REQUEST)
+                                        .contains(spec.source.pullRequest.number.toString()));
     }
 
     /** Rules of the policies in force, as the ledger had them when the plan was made. */

@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.review.text.PullRequestNotices.Problem;
@@ -39,7 +40,11 @@ public record CommentCommand(long id, long author, Request request) {
      * @param expected the most resources that may be destroyed, replaced or forgotten
      */
     public record Plan(
-            Optional<String> commit, List<String> replace, Map<EffectName, Integer> expected, boolean decommission)
+            Optional<String> commit,
+            List<String> replace,
+            Map<EffectName, Integer> expected,
+            boolean decommission,
+            PlanScope scope)
             implements Request {}
 
     /** @param commit a change commit whose capabilities may run in a plan; empty if none was named in full */
@@ -103,6 +108,8 @@ public record CommentCommand(long id, long author, Request request) {
         List<String> replace = new ArrayList<>();
         Map<EffectName, Integer> expected = new EnumMap<>(EffectName.class);
         boolean decommission = false;
+        List<String> targets = new ArrayList<>();
+        PlanScope.Refresh refresh = PlanScope.Refresh.NORMAL;
         for (String typed : arguments) {
             String argument = typed.startsWith("--") ? typed.substring(1) : typed;
             Matcher expect = EXPECT.matcher(argument);
@@ -111,6 +118,13 @@ public record CommentCommand(long id, long author, Request request) {
                 if (replace.size() > MAX_ADDRESSES || replace.getLast().length() > MAX_ADDRESS) {
                     return new Invalid(Problem.TOO_MANY, "");
                 }
+            } else if (argument.startsWith("-target=")) {
+                targets.add(unquoted(argument.substring("-target=".length())));
+                if (targets.size() > PlanScope.MAX_TARGETS || targets.getLast().length() > MAX_ADDRESS) {
+                    return new Invalid(Problem.TOO_MANY, "");
+                }
+            } else if (argument.matches("-refresh(-only|=false)") && refresh == PlanScope.Refresh.NORMAL) {
+                refresh = argument.endsWith("only") ? PlanScope.Refresh.ONLY : PlanScope.Refresh.SKIP;
             } else if (expect.matches()) {
                 expected.put(effect(expect.group(1)), Integer.parseInt(expect.group(2)));
             } else if (argument.equals("-decommission")) {
@@ -121,7 +135,8 @@ public record CommentCommand(long id, long author, Request request) {
                 return new Invalid(Problem.UNKNOWN, typed);
             }
         }
-        return new Plan(commit, replace.stream().distinct().toList(), expected, decommission);
+        return new Plan(
+                commit, replace.stream().distinct().toList(), expected, decommission, new PlanScope(targets, refresh));
     }
 
     /** People copy addresses from a shell, with its quotes. */

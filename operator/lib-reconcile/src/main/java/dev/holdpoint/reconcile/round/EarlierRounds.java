@@ -74,6 +74,7 @@ public final class EarlierRounds {
             ChangeContext context, ChangeBranch.Standing standing, RoundSources sources, Preview preview) {
         if (tiers(context).isEmpty()
                 || ChangeOperation.of(context.change()).storesState()
+                || context.change().getSpec().appliesInPart()
                 || !standing.unapplied().isEmpty()) {
             return Optional.empty();
         }

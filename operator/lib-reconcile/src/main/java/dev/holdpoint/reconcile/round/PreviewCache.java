@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.verdict.input.EarlierOrders;
 import dev.holdpoint.review.derive.GuardLifts;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundDerivation;
@@ -40,6 +41,7 @@ public final class PreviewCache {
             Sha256 change,
             List<Object> settings,
             GuardLifts lifts,
+            EarlierOrders orders,
             List<SignedAutoApprovalRule> standing,
             List<String> remarks,
             String requester,
@@ -64,6 +66,7 @@ public final class PreviewCache {
                             settings.roster(),
                             settings.stack().getMetadata().getUid()),
                     sources.lifts(),
+                    sources.orders(),
                     sources.standing(),
                     sources.remarks(),
                     sources.requester(),

@@ -1,9 +1,11 @@
 package dev.holdpoint.reconcile.runs;
 
+import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.ports.PlanBundle;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.SecretValues;
@@ -17,6 +19,7 @@ import dev.holdpoint.review.derive.StackVariables;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Builds the assignments of runs. Each kind of run gets only the data that it needs. */
 public final class Assignments {
@@ -27,8 +30,12 @@ public final class Assignments {
         String lock = StackLock.of(context.stack(), context.settings().stack().getSpec())
                 .text();
         Assignment plan = withTree(context, standing, RunKind.PLAN, new Product(lock, state, Optional.empty()));
-        return plan.with(
-                plan.inputs().replacing(ReplaceAddresses.of(context.change().getSpec().replace)));
+        ChangeSpec spec = context.change().getSpec();
+        return plan.with(plan.inputs()
+                .withPlanFlags(Stream.concat(
+                                ReplaceAddresses.of(spec.replace).stream().map(address -> "-replace=" + address),
+                                PlanScopes.of(spec).flags().stream())
+                        .toList()));
     }
 
     /** A render run sees the plan file alone, without the files and secrets that are stored with it. */

@@ -3,10 +3,12 @@ package dev.holdpoint.reconcile.state;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.ports.StateStore;
@@ -95,7 +97,8 @@ public final class HeldElsewhere {
 
     private static Objection objection(InfrastructureChange change, String address, String stack, String there) {
         return switch (ChangeOperation.of(change)) {
-            case ChangeOperation.Apply() -> inImportBlock(address, stack, there);
+            case ChangeOperation.Apply() ->
+                inImportBlock(ChangeOrigin.of(change).requested(), address, stack, there);
             case ChangeOperation.Import(var state) -> inUpload(Address.configured(address), stack, there);
             case ChangeOperation.Restore(var state, var from) ->
                 new Objection(
@@ -117,12 +120,12 @@ public final class HeldElsewhere {
                         + " from " + stack + " with a `removed` block, and import again.");
     }
 
-    private static Objection inImportBlock(String address, String stack, String place) {
+    private static Objection inImportBlock(Requested requested, String address, String stack, String place) {
         return new Objection(
                 RULE,
                 address,
                 "it is imported, and the stack " + stack + " has it already, as " + place + ".",
                 "Let that stack forget it first, by a `removed` block with `destroy = false` in place of " + place
-                        + "; when that is applied, open this change again.");
+                        + "; when that is applied, " + requested.planAgain() + ".");
     }
 }

@@ -3,12 +3,17 @@ package dev.holdpoint.review.derive;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.core.verdict.check.LiftRequests;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
+import dev.holdpoint.core.verdict.input.OrderEffects;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The result of a derivation.
@@ -21,6 +26,8 @@ import java.util.Optional;
  * @param review {@code REVIEW.md}, at most 65,536 characters
  * @param planJson {@code plan.json}: redacted, machine-readable
  * @param recovery the recovery points that the attestor must see before the plan is applied
+ * @param effects the summary for the ledger
+ * @param lifts the lifts that a refused plan lacks
  */
 public record Derived(
         Verdict verdict,
@@ -30,9 +37,39 @@ public record Derived(
         Map<String, ResourceIdentity> imported,
         byte[] review,
         byte[] planJson,
-        RecoveryNeeds recovery) {
+        RecoveryNeeds recovery,
+        OrderEffects effects,
+        List<LiftRequests.Request> lifts) {
     public Derived {
         imported = Frozen.map(imported);
+    }
+
+    /** For an order that stores a state and applies no plan. */
+    public Derived(
+            Verdict verdict,
+            Quorum quorum,
+            Optional<AutoApproval> cover,
+            ApprovalStatement.Actions actions,
+            Map<String, ResourceIdentity> imported,
+            byte[] review,
+            byte[] planJson,
+            RecoveryNeeds recovery) {
+        this(verdict, quorum, cover, actions, imported, review, planJson, recovery, OrderEffects.NONE, List.of());
+    }
+
+    /** The same for a stored state, all of whose resources count as imported. */
+    Derived storing(Set<String> addresses) {
+        return new Derived(
+                verdict,
+                quorum,
+                cover,
+                actions,
+                imported,
+                review,
+                planJson,
+                recovery,
+                effects.with(OrderEffects.Kind.IMPORT, addresses.stream().map(Address::type)),
+                lifts);
     }
 
     /** Whom the review asks. */

@@ -59,11 +59,17 @@ public final class EffectivePolicies {
                         massDestroy(policies),
                         permits(stack.map(StackPermits::of)),
                         catalog(catalog, policies).readingOnce())
+                .withMaintenance(allowMaintenance(policies))
                 .living(stack.map(spec -> orEmpty(spec.gate)).orElse(List.of()))
                 .plannedAs(stack.map(spec -> spec.cloud)
                         .map(EffectivePolicies::planIdentity)
                         .orElse(PlanIdentity.UNKNOWN))
                 .recovering(stack.map(spec -> spec.recoveryPoints).flatMap(EffectivePolicies::recovery));
+    }
+
+    /** The option loosens a policy, so it applies only if all of them have it. */
+    public static boolean allowMaintenance(List<PolicySpec> policies) {
+        return !policies.isEmpty() && policies.stream().allMatch(policy -> Boolean.TRUE.equals(policy.maintenance));
     }
 
     private static PlanIdentity planIdentity(CloudSpec cloud) {

@@ -4,6 +4,7 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.StackSource;
+import dev.holdpoint.core.verdict.input.ChangeBackground;
 import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.ports.StateHead;
 import java.time.LocalDate;
@@ -36,6 +37,7 @@ public record Evidence(
         ChangeFacts change,
         SettingsInForce settings,
         GuardLifts lifts,
+        ChangeBackground background,
         Optional<LocalDate> disposable,
         AutoApprovalRules standing,
         List<String> remarks,
@@ -65,6 +67,7 @@ public record Evidence(
                 change,
                 settings,
                 lifts,
+                background,
                 disposable,
                 standing,
                 all,

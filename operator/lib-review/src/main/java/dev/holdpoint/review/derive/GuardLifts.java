@@ -2,7 +2,7 @@ package dev.holdpoint.review.derive;
 
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.input.GuardExemption;
-import dev.holdpoint.core.verdict.input.TestedBackup;
+import dev.holdpoint.core.verdict.input.OrderEffects;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * Which lifts of guards count for a round. Lifting and destroying are never one decision: people signed the lift, and the
@@ -41,24 +41,27 @@ public record GuardLifts(Map<String, List<Lift>> byGuard) {
     }
 
     /** For the verdict: guard to addresses, and how each is lifted. */
-    Map<String, Map<String, GuardExemption>> addresses() {
-        Map<String, Map<String, GuardExemption>> all = new HashMap<>();
-        byGuard.forEach((name, lifts) -> {
-            Map<String, GuardExemption> lifted = new HashMap<>();
-            lifts.forEach(lift ->
-                    lifted.merge(lift.address(), new GuardExemption(lift.since(), lift.backup()), GuardLifts::both));
-            all.put(name, lifted);
-        });
+    Map<String, Map<String, List<GuardExemption>>> addresses() {
+        Map<String, Map<String, List<GuardExemption>>> all = new HashMap<>();
+        byGuard.forEach((name, lifts) -> all.put(
+                name,
+                lifts.stream()
+                        .collect(Collectors.groupingBy(
+                                Lift::address,
+                                Collectors.mapping(
+                                        lift -> new GuardExemption(
+                                                lift.since(), lift.backup(), lift.scope(), lift.waiver()),
+                                        Collectors.toList())))));
         return all;
     }
 
-    /** Signed twice, with two ends or two copies, it is lifted since the earlier one, and the newer copy counts. */
-    private static GuardExemption both(GuardExemption one, GuardExemption other) {
-        return new GuardExemption(
-                one.since().isBefore(other.since()) ? one.since() : other.since(),
-                Stream.of(one, other)
-                        .flatMap(lifted -> lifted.backup().stream())
-                        .max(Comparator.comparing(TestedBackup::taken).thenComparing(TestedBackup::copy)));
+    /** The addresses whose lift has not ended at this time. */
+    Set<String> unexpired(Instant time) {
+        return byGuard.values().stream()
+                .flatMap(List::stream)
+                .filter(lift -> time.isBefore(lift.until()))
+                .map(Lift::address)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -75,12 +78,13 @@ public record GuardLifts(Map<String, List<Lift>> byGuard) {
     /**
      * When the first of those ends that a plan rests on, or the copy that people signed for with it is old.
      *
-     * @param addresses that the plan touches under a guard; all lifts count when none of them is lifted itself
+     * @param order of the plan
      */
-    Optional<Instant> end(Set<String> addresses) {
-        List<Lift> all = byGuard.values().stream().flatMap(List::stream).toList();
-        List<Lift> used =
-                all.stream().filter(lift -> addresses.contains(lift.address())).toList();
-        return (used.isEmpty() ? all : used).stream().map(Lift::end).min(Comparator.naturalOrder());
+    Optional<Instant> end(OrderEffects order) {
+        return byGuard.values().stream()
+                .flatMap(List::stream)
+                .filter(lift -> order.of(OrderEffects.Kind.LIFT).contains(OrderEffects.liftKey(lift.address())))
+                .map(Lift::end)
+                .min(Comparator.naturalOrder());
     }
 }

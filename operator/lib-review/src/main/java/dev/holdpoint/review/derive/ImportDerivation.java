@@ -93,7 +93,7 @@ public final class ImportDerivation {
                                         sources.settings().stack().getSpec())
                                 .map(plan.secrets()::and))));
         if (ChangeOperation.of(change) instanceof ChangeOperation.Restore) {
-            return RestoreDerivation.of(sources, planned, derivation, scrub);
+            return RestoreDerivation.of(sources, planned, derivation, scrub).storing(managed);
         }
         Finding finding = RULE.ask(Tier.HIGH)
                 .saw("imports a state with " + managed.size() + (managed.size() == 1 ? " resource" : " resources")
@@ -112,14 +112,15 @@ public final class ImportDerivation {
                 quorum,
                 sources.remarks());
         return new Derived(
-                verdict,
-                quorum,
-                Optional.empty(),
-                new ApprovalStatement.Actions(0, 0, 0, 0, 0),
-                derivation.resources(state).orElseThrow(),
-                review.markdown(sources.settings().stack().getSpec().forgeReviews == ForgeReviews.Count),
-                review.json(),
-                RecoveryNeeds.NONE);
+                        verdict,
+                        quorum,
+                        Optional.empty(),
+                        new ApprovalStatement.Actions(0, 0, 0, 0, 0),
+                        derivation.resources(state).orElseThrow(),
+                        review.markdown(sources.settings().stack().getSpec().forgeReviews == ForgeReviews.Count),
+                        review.json(),
+                        RecoveryNeeds.NONE)
+                .storing(managed);
     }
 
     private static boolean isUnreliable(Verdict verdict) {

@@ -21,6 +21,8 @@ public final class MinimumQuorum {
             floor.massDestroy = stack.floor.massDestroy;
             return List.of(floor);
         }
+        // No policy can loosen a limit that the floor states.
+        floor.maintenance = stack.floor.massDestroy == null;
         // A policy that does not speak of it has the usual limit; a floor beside one that does not has none of its own.
         floor.massDestroy = new MassDestroySpec();
         floor.massDestroy.count = Integer.MAX_VALUE;

@@ -17,6 +17,8 @@ import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.check.Checks;
+import dev.holdpoint.core.verdict.check.LiftRequests;
+import dev.holdpoint.core.verdict.check.OrderSummary;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
@@ -188,6 +190,7 @@ public final class PlanDerivation implements Derivation {
             }
         }
         CheckInput seen = CheckInput.of(plan, terms)
+                .with(evidence.background())
                 .on(registered, Optional.of(contents.madeOn()))
                 .from(contents, Optional.of(BundleEvidence.giving(evidence.source(), bundle.secrets(), plan)))
                 .declaring(
@@ -257,6 +260,10 @@ public final class PlanDerivation implements Derivation {
                 seen.plan().imported(),
                 Review.of(model.on(evidence.settings().stack().getSpec())).getBytes(StandardCharsets.UTF_8),
                 PlanSummary.of(model),
-                RecoveryNeeds.of(seen).redacted(redactor::address, redactor::identifier));
+                RecoveryNeeds.of(seen).redacted(redactor::address, redactor::identifier),
+                OrderSummary.of(seen, raw),
+                LiftRequests.of(seen, raw, name -> redactor.identifier(name).equals(name)).stream()
+                        .filter(lift -> redactor.address(lift.address()).equals(lift.address()))
+                        .toList());
     }
 }

@@ -11,19 +11,22 @@ import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Entry;
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Inputs;
 import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.core.scan.EditedBlocks;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.ScanReport;
 import dev.holdpoint.core.scan.ShortLivedTokens;
 import dev.holdpoint.core.scan.TerragruntScan;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
-import dev.holdpoint.core.verdict.check.Checks;
+import dev.holdpoint.core.verdict.input.ChangeBackground;
+import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.PlanBundle;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.review.scan.TerragruntStacks;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +43,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Derives the verdict, the review and the approval statement of a round. Controller, attestor and apply pod each run it
@@ -211,6 +215,7 @@ public final class RoundDerivation {
                         branch(change)),
                 sources.settings(),
                 lifts(sources),
+                background(sources),
                 disposable(sources),
                 standing(sources),
                 sources.remarks(),
@@ -242,6 +247,28 @@ public final class RoundDerivation {
         return new AutoApprovalRules(sources.standing(), publishedAt(sources), blind);
     }
 
+    private static ChangeBackground background(RoundSources sources) {
+        InfrastructureChange change = sources.change();
+        Set<String> replaced = ReplaceAddresses.of(change.getSpec().replace).stream()
+                .map(Address::configured)
+                .collect(Collectors.toSet());
+        return new ChangeBackground(
+                Optional.of(change.getMetadata().getNamespace() + "/"
+                        + change.getMetadata().getName()),
+                ChangeOrigin.of(change).requested(),
+                PlanScopes.of(change.getSpec()),
+                !(ChangeOrigin.of(change) instanceof ChangeOrigin.Base),
+                () -> sources.baseTree()
+                        .map(before -> StaticScan.edited(
+                                before,
+                                sources.tree(),
+                                sources.settings().stack().getSpec(),
+                                replaced))
+                        .orElse(EditedBlocks.NONE),
+                sources.lifts().unexpired(publishedAt(sources)),
+                sources.orders());
+    }
+
     private static GuardLifts lifts(RoundSources sources) {
         Instant opened = Instant.parse(sources.change().getMetadata().getCreationTimestamp());
         return sources.lifts().at(opened, publishedAt(sources));
@@ -252,14 +279,12 @@ public final class RoundDerivation {
     }
 
     /** A round that uses a lift ends with it. */
-    private static Instant expires(RoundSources sources, Verdict verdict) {
-        Instant usual = Disposal.end(expires(sources), disposable(sources), verdict);
-        return Checks.usesLift(verdict)
-                ? lifts(sources)
-                        .end(Checks.lifted(verdict))
-                        .filter(end -> end.isBefore(usual))
-                        .orElse(usual)
-                : usual;
+    private static Instant expires(RoundSources sources, Derived derived) {
+        Instant usual = Disposal.end(expires(sources), disposable(sources), derived.verdict());
+        return lifts(sources)
+                .end(derived.effects())
+                .filter(end -> end.isBefore(usual))
+                .orElse(usual);
     }
 
     private static ApprovalStatement template(RoundSources sources, Derived derived) {
@@ -286,7 +311,7 @@ public final class RoundDerivation {
                         plan.ledger == null ? Entry.ROOT : Sha256.parse(plan.ledger)),
                 state(plan),
                 derived.actions(),
-                expires(sources, derived.verdict()),
+                expires(sources, derived),
                 0);
     }
 

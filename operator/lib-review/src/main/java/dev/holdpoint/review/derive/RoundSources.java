@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.ScanFinding;
+import dev.holdpoint.core.verdict.input.EarlierOrders;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +36,7 @@ public record RoundSources(
         InfrastructureChange change,
         SettingsInForce settings,
         GuardLifts lifts,
+        EarlierOrders orders,
         List<SignedAutoApprovalRule> standing,
         List<String> remarks,
         String requester,

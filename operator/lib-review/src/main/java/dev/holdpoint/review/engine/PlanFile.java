@@ -1,10 +1,12 @@
 package dev.holdpoint.review.engine;
 
+import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.PlanOutline;
 import dev.holdpoint.ports.StateHead;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,12 +46,13 @@ public final class PlanFile {
     private static final int MODE_FIELD = 17;
 
     private static final int DESTROY = 1;
+    private static final int REFRESH_ONLY = 2;
 
     private final byte[] bytes;
     private final Map<String, byte[]> entries;
     private final StateHead prior;
     private final String engineVersion;
-    private final boolean targeted;
+    private final PlanScope scope;
     private final boolean destroys;
     private final PlanOutline outline;
 
@@ -58,14 +61,14 @@ public final class PlanFile {
             Map<String, byte[]> entries,
             StateHead prior,
             String engineVersion,
-            boolean targeted,
+            PlanScope scope,
             boolean destroys,
             PlanOutline outline) {
         this.bytes = bytes;
         this.entries = Collections.unmodifiableMap(entries);
         this.prior = prior;
         this.engineVersion = engineVersion;
-        this.targeted = targeted;
+        this.scope = scope;
         this.destroys = destroys;
         this.outline = outline;
     }
@@ -125,9 +128,24 @@ public final class PlanFile {
         if (StateHead.read(entries.get(PREVIOUS_STATE)).isEmpty()) {
             throw new InvalidPlanFile("its previous state is none");
         }
-        boolean targeted = plan.has(TARGETS_FIELD) || plan.has(EXCLUDES_FIELD);
+
         boolean destroys = plan.number(MODE_FIELD) == DESTROY;
-        return new PlanFile(file, entries, prior, version, targeted, destroys, PlanMessage.outline(plan));
+        return new PlanFile(file, entries, prior, version, scope(plan), destroys, PlanMessage.outline(plan));
+    }
+
+    private static PlanScope scope(WireMessage plan) throws InvalidPlanFile {
+        List<String> targets = new ArrayList<>();
+        plan.all(TARGETS_FIELD).forEach(target -> targets.add(new String(target, StandardCharsets.UTF_8)));
+        if (plan.has(EXCLUDES_FIELD)) {
+            // Not an address, so that it equals no change's targets.
+            targets.add("(excludes)");
+        }
+        return new PlanScope(
+                targets, plan.number(MODE_FIELD) == REFRESH_ONLY ? PlanScope.Refresh.ONLY : PlanScope.Refresh.NORMAL);
+    }
+
+    public PlanScope scope() {
+        return scope;
     }
 
     private static boolean isKnown(String name) {
@@ -163,7 +181,7 @@ public final class PlanFile {
 
     /** Whether it was made with targets or excludes. */
     public boolean targeted() {
-        return targeted;
+        return !scope.targets().isEmpty();
     }
 
     /** Whether it was made to destroy all that there is, as {@code plan -destroy} does. */

@@ -73,7 +73,7 @@ final class PlanFileContents {
                 held,
                 providers(plan),
                 new ConfigurationSnapshot(modules),
-                plan.targeted(),
+                plan.scope(),
                 plan.destroys(),
                 foreign);
     }

@@ -90,7 +90,7 @@ public final class TofuEngine implements Engine {
         List<String> init = new ArrayList<>(variables);
         init.addFirst(isAtLeast(assignment, 9, 7) ? "-json" : "-no-color");
         List<String> plan = new ArrayList<>(variables);
-        assignment.inputs().replace().forEach(address -> plan.add("-replace=" + address));
+        plan.addAll(assignment.inputs().planFlags());
         // Engines with ephemeral variables need those again at apply; older ones refuse variables with a saved plan.
         return new Options(init, plan, isAtLeast(assignment, 10, 11) ? variables : List.of());
     }

@@ -11,6 +11,7 @@ import dev.holdpoint.core.scan.BlindSpots;
 import dev.holdpoint.core.scan.Capabilities;
 import dev.holdpoint.core.scan.CapabilitySettings;
 import dev.holdpoint.core.scan.ConfigurationScan;
+import dev.holdpoint.core.scan.EditedBlocks;
 import dev.holdpoint.core.scan.Loading;
 import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.OutsideUnitSource;
@@ -192,6 +193,11 @@ public final class StaticScan {
     /** The providers that the root module and the modules that it calls need. */
     public static List<ProviderRequirement> providers(Tree tree, StackSpec stack) {
         return ProviderRequirement.of(tree, loading(stack));
+    }
+
+    /** See {@link EditedBlocks#between}. */
+    public static EditedBlocks edited(Tree before, Tree after, StackSpec stack, Set<String> replaced) {
+        return EditedBlocks.between(before, after, loading(stack), replaced);
     }
 
     /** What changes from one tree to the next and shows in no plan. */

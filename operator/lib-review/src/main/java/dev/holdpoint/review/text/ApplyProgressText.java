@@ -2,14 +2,18 @@ package dev.holdpoint.review.text;
 
 import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.Counts;
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.ObstacleName;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProgressStatus;
+import dev.holdpoint.api.RefreshMode;
 import dev.holdpoint.api.ResourceProgress;
 import dev.holdpoint.api.ResourceState;
+import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.PlanScopes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -48,6 +52,16 @@ final class ApplyProgressText {
                         status.obstacle == ObstacleName.PodLost || status.obstacle == ObstacleName.NodeLost);
         if (status.phase == Phase.Applying && status.obstacle == null && status.progress != null) {
             return progress + "\nTo interrupt the apply, an approver comments `/holdpoint stop`.\n";
+        }
+        if (PlanScopes.isAppliedInPart(change)) {
+            return (change.getSpec().refresh == RefreshMode.Only
+                            ? "\nThe state is refreshed."
+                            : progress + "\nOnly the targets were applied.")
+                    + (ChangeOrigin.of(change) instanceof ChangeOrigin.Base
+                            ? " There is nothing to merge.\n"
+                            : " **The edits are not merged yet.** For the full plan, "
+                                    + ChangeOrigin.of(change).requested().planAgain()
+                                    + ", without targets or a refresh mode.\n");
         }
         boolean applyFailed = status.phase == Phase.Failed && status.order != null;
         return progress + (applyFailed ? "\n" + nextStep(change, retryNoted) + "\n" : "");
@@ -158,12 +172,38 @@ final class ApplyProgressText {
         String repair = untracked ? "First import or delete any resource that exists without being in the state. " : "";
         String retry = retryNoted
                 ? "A new plan needs its own approval."
-                : (byComment ? "Comment `/holdpoint plan` to plan again" : "Open the change again to plan")
+                : (byComment
+                                ? "Comment `/holdpoint plan` to plan again"
+                                : "To finish it, "
+                                        + ChangeOrigin.of(change).requested().planAgain() + ", which plans")
                         + " from the state as it is now. The new plan needs its own approval.";
         String tainted = mayHaveTainted(status.progress)
                 ? " It replaces any resource that is tainted because its creation did not finish."
                 : "";
-        return repair + retry + tainted;
+        return repair + retry + tainted + undo(change);
+    }
+
+    /** The base branch lacks the failed edits, so applying it undoes them. The command declares the reverse of the failed plan. */
+    private static String undo(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        ChangeOrigin origin = ChangeOrigin.of(change);
+        if (origin instanceof ChangeOrigin.Base
+                || origin instanceof ChangeOrigin.Unapplied
+                || status.plan == null
+                || status.plan.counts == null
+                || status.outcome == null
+                || status.outcome.result == OutcomeResult.NothingDone) {
+            return "";
+        }
+        Counts counts = status.plan.counts;
+        return "\n\nTo undo the applied part instead, close this pull request and run `holdpoint propose --reapply --stack "
+                + change.getSpec().stacks.getFirst() + expect("create", counts.delete + counts.replace)
+                + expect("update", counts.update) + expect("replace", counts.replace)
+                + expect("delete", counts.create + counts.replace) + "`.";
+    }
+
+    private static String expect(String effect, int count) {
+        return count == 0 ? "" : " --expect " + effect + "=" + count;
     }
 
     private static boolean mayHaveTainted(ProgressStatus progress) {

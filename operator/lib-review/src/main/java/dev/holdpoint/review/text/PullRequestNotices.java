@@ -11,7 +11,7 @@ public final class PullRequestNotices {
 
             | Comment | Effect |
             |---|---|
-            | `/holdpoint plan` | Plans again. Options: `-replace=ADDRESS`, `-expect=delete:N`, `-expect=replace:N`, `-expect=forget:N`, `-decommission`. |
+            | `/holdpoint plan` | Plans again. Options: `-replace=ADDRESS`, `-target=ADDRESS`, `-refresh-only`, `-refresh=false`, `-expect=delete:N`, `-expect=replace:N`, `-expect=forget:N`, `-decommission`. |
             | `/holdpoint plan COMMIT` | Allows that commit of a fork or an unknown author to be planned. |
             | `/holdpoint allow COMMIT` | Allows the new capabilities of that commit to run in a plan. |
             | `/holdpoint why` | Says what the change is waiting for. |
@@ -21,13 +21,18 @@ public final class PullRequestNotices {
 
     /** Why a command was not carried out. */
     public enum Problem {
+        SEVERAL_STACKS(
+                "Targets and refresh modes are for one stack, and this pull request edits several. Repair that stack with `holdpoint propose --stack`."),
+        NO_OPTIONS(
+                "This change applies the whole base branch. For targets or a refresh mode, run `holdpoint propose --stack`."),
         UNKNOWN("Holdpoint does not understand this command."),
         EDITED("Holdpoint ignores edited comments, because others can edit them. Post the command as a new comment."),
         NO_APPROVAL(
                 "No comment approves or applies. Approve as the plan's comment describes; Holdpoint then applies and merges."),
         ONLY_OBSERVED(
                 "Holdpoint only observes here: its review is advice, and nothing can be approved. Merge and apply as usual."),
-        TOO_MANY("A change can replace at most 64 resources, with addresses of at most 512 characters."),
+        TOO_MANY(
+                "A change can replace at most 64 resources and have 32 targets, with addresses of at most 512 characters."),
         NOT_YOURS("Only the pull request's author and the stack's approvers can do this."),
         OTHER_COMMIT(
                 "This is not the pull request's current commit in full. Copy all 40 digits from Holdpoint's comment."),
@@ -39,7 +44,7 @@ public final class PullRequestNotices {
                 "No apply was queued or running here. To keep the change from being applied, comment `/holdpoint withdraw`."),
         MAY_NOT_STOP("Only a person who may approve this stack can stop its apply."),
         AUTOMATIC(
-                "Holdpoint plans this change again by itself when its inputs change. For other edits or options, create a new change."),
+                "Holdpoint plans this change again by itself when its inputs change. For other edits or options, or after a lift, its requester runs `holdpoint propose` again."),
         NOTHING_UNAPPLIED("The base branch has no unapplied commits for this stack any more."),
         NOTHING_TO_ALLOW("No commit is waiting for permission here."),
         NOT_ELIGIBLE("Only a person who may approve this change can allow it. See Holdpoint's comment."),

@@ -2,13 +2,14 @@ package dev.holdpoint.review.derive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.core.verdict.input.TestedBackup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A lift is older than the change that uses it, and its end is later than the plan. */
@@ -30,7 +31,7 @@ class GuardLiftsTest {
         assertThat(counts(SINCE.minusSeconds(1), LATER)).isFalse();
         assertThat(counts(LATER, END.minusSeconds(1))).isTrue();
         assertThat(counts(LATER, END)).isFalse();
-        assertThat(LIFTED.at(LATER, LATER).end(Set.of("server.a"))).contains(END);
+        assertThat(LIFTED.at(LATER, LATER).end(using("server.a"))).contains(END);
     }
 
     @Test
@@ -48,7 +49,12 @@ class GuardLiftsTest {
         TestedBackup copy = new TestedBackup("dump", SINCE, SINCE);
         GuardLifts lifts = new GuardLifts(Map.of("keep", List.of(new Lift("db.a", END, SINCE, Optional.of(copy)))));
         assertThat(lifts.after(SINCE.minusSeconds(1))).isEqualTo(lifts);
-        assertThat(lifts.after(LATER).addresses().get("keep").get("db.a").backup())
+        assertThat(lifts.after(LATER)
+                        .addresses()
+                        .get("keep")
+                        .get("db.a")
+                        .getFirst()
+                        .backup())
                 .isEmpty();
     }
 
@@ -62,9 +68,9 @@ class GuardLiftsTest {
                 List.of(
                         new Lift("db.a", SINCE.plus(Duration.ofDays(7)), SINCE, Optional.of(copy)),
                         new Lift("db.b", END, SINCE, Optional.empty()))));
-        assertThat(lifts.end(Set.of("db.a"))).contains(taken.plus(TestedBackup.FRESH));
-        assertThat(lifts.end(Set.of("db.b"))).contains(END);
-        assertThat(lifts.end(Set.of("db.moved"))).as("under another address").contains(END);
+        assertThat(lifts.end(using("db.a"))).contains(taken.plus(TestedBackup.FRESH));
+        assertThat(lifts.end(using("db.b"))).contains(END);
+        assertThat(lifts.end(OrderEffects.NONE)).as("a plan that uses no lift").isEmpty();
     }
 
     private static Optional<TestedBackup> backup(Instant taken, Instant restored, Instant planned) {
@@ -72,10 +78,12 @@ class GuardLiftsTest {
         Lift lift = new Lift("db.a", Instant.MAX, SINCE, Optional.of(copy));
         Lift without = new Lift("db.a", Instant.MAX, SINCE, Optional.empty());
         return new GuardLifts(Map.of("keep", List.of(lift, without)))
-                .at(LATER, planned)
-                .addresses()
-                .get("keep")
-                .get("db.a")
-                .backup();
+                .at(LATER, planned).addresses().get("keep").get("db.a").stream()
+                        .flatMap(it -> it.backup().stream())
+                        .findAny();
+    }
+
+    private static OrderEffects using(String address) {
+        return OrderEffects.NONE.with(OrderEffects.Kind.LIFT, Stream.of(OrderEffects.liftKey(address)));
     }
 }

@@ -43,7 +43,7 @@ class RecoveryVerdictTest {
 
     private final StackSpec stack = new StackSpec();
     private final List<String> changes = new ArrayList<>();
-    private final Map<String, GuardExemption> lifts = new HashMap<>();
+    private final Map<String, List<GuardExemption>> lifts = new HashMap<>();
     private String sensitive = "{}";
 
     RecoveryVerdictTest() {
@@ -57,7 +57,7 @@ class RecoveryVerdictTest {
         changes.add("""
                 {"address": "%s.x", "mode": "managed", "type": "%s", "name": "x", "provider_name": "p",
                  "change": {"actions": %s, "before": %s, "before_sensitive": %s, "after": %s}}""".formatted(type, type, actions, before, sensitive, actions.contains("create") ? "{}" : "null"));
-        lifts.put(type + ".x", new GuardExemption(Instant.EPOCH, backup));
+        lifts.put(type + ".x", List.of(new GuardExemption(Instant.EPOCH, backup)));
     }
 
     private CheckInput seen() {

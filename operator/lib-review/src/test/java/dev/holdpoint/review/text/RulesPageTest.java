@@ -8,9 +8,12 @@ import dev.holdpoint.testing.ProjectFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -36,11 +39,32 @@ class RulesPageTest {
                 .containsExactlyInAnyOrderElementsOf(namesInCode());
     }
 
+    @Test
+    void every_rule_that_can_refuse_has_a_way_forward() throws IOException {
+        assertThat(waysForward().keySet())
+                .as("the rules in ways-forward.txt")
+                .containsExactlyInAnyOrderElementsOf(Checks.rules().stream()
+                        .filter(rule -> rule.outcome().matches("(?i).*refuse.*"))
+                        .map(Rule::name)
+                        .toList());
+        assertThat(RuleBook.beside().lines().filter(line -> !line.isBlank() && !line.startsWith("# ")))
+                .allMatch(line -> line.matches("\\S+ \\| .+ \\| \\S.+"));
+    }
+
+    private static Map<String, String> waysForward() throws IOException {
+        return Files.readAllLines(Path.of(
+                        System.getProperty("holdpoint.root"),
+                        "operator/lib-review/src/test/resources/ways-forward.txt"))
+                .stream()
+                .map(line -> line.split(" \\| ", 2))
+                .collect(Collectors.toMap(cells -> cells[0], cells -> cells[1]));
+    }
+
     /** What sources call a finding that is none of the verdict's. */
     private static Set<String> namesInCode() throws IOException {
         Pattern name = Pattern.compile(
                 "\"((?:base-rewritten|module-download|terragrunt-(?:dependency|unreadable|unsupported)|base-branch-unknown|configuration-wrong|not-this-stack|"
-                        + "replace-address|"
+                        + "replace-address|plan-options|"
                         + "(?:author|capability|edit|requester|tree|vote|voter|key|round|scan|source|tier)(?:-[a-z]+)+)(?=\")"
                         + "|[a-z]+(?:-[a-z]+)+(?=: ))");
         Set<String> found = new TreeSet<>();
@@ -72,6 +96,8 @@ class RulesPageTest {
             out.append("- When: ").append(rule.when()).append(".\n");
             out.append("- Then: ").append(rule.outcome()).append(".\n");
             out.append("- Why: ").append(rule.why()).append('\n');
+            Optional.ofNullable(waysForward().get(rule.name()))
+                    .ifPresent(way -> out.append("- If refused: ").append(way).append(".\n"));
         }
         RuleBook.beside().lines().filter(line -> !line.isBlank()).forEach(line -> {
             if (line.startsWith("# ")) {

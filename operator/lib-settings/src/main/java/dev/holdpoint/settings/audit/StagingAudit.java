@@ -68,7 +68,9 @@ record StagingAudit(List<Proven> before, Roster roster, Instant time) {
         String order = "order " + place.order() + " of " + place.stack();
         Optional<StackApply> apply = StackApply.of(before, stack.staging.stack).stream()
                 .filter(it -> it.approved().place().equals(place))
-                .filter(it -> it.result() != StackApply.Result.FAILED && !it.isStateOnly())
+                .filter(it -> it.result() != StackApply.Result.FAILED
+                        && !it.isStateOnly()
+                        && !it.approved().isPartial())
                 .findFirst();
         if (apply.isEmpty()) {
             return Optional.of(order + " is no apply of the staging stack, or it failed");

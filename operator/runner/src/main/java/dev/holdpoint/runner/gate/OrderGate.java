@@ -13,6 +13,7 @@ import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.apply.ApplyProgress;
 import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateHead;
@@ -262,7 +263,7 @@ final class OrderGate implements ApplyGate {
                             serialAfter);
         }
         // The status decides: this pod's sidecar may have written it before it was killed.
-        ports.stateStore().release(held, subject.podUid(), observation.change().getStatus().phase == Phase.Applied);
+        ports.stateStore().release(held, subject.podUid(), PlanScopes.isAppliedInFull(observation.change()));
         held = null;
         return true;
     }

@@ -106,7 +106,7 @@ final class Wire {
         write(inputs.variables(), frame);
         write(inputs.secrets().variables(), frame);
         write(inputs.secrets().environment(), frame);
-        writeWords(inputs.replace(), frame);
+        writeWords(inputs.planFlags(), frame);
         write(inputs.upstreams().outputs(), frame);
     }
 

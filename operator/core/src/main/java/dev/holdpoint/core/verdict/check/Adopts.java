@@ -3,6 +3,7 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Difference;
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.DeclaredResource.Named;
 import dev.holdpoint.core.verdict.Finding;
@@ -185,7 +186,7 @@ final class Adopts implements Check {
         }
         List<String> kept = KeptByProvider.alone(
                 one.action().before().bare(), one.action().after().bare());
-        boolean unchanged = effect == Effect.IMPORT || !kept.isEmpty();
+        boolean unchanged = changesNothing(one.action());
         String saw = !unchanged
                 ? "will be imported and updated in the same plan."
                 : "will be imported unchanged."
@@ -196,6 +197,15 @@ final class Adopts implements Check {
                 .disposable()
                 .map(until -> intoDisposable(one, saw, until))
                 .orElseGet(() -> ask(one, unchanged ? Tier.NORMAL : Tier.HIGH, saw, unchanged));
+    }
+
+    /** Whether an import leaves the resource as it is in the cloud. */
+    static boolean changesNothing(PlannedAction action) {
+        return action.effect() == Effect.IMPORT
+                || (action.effect() == Effect.UPDATE
+                        && !KeptByProvider.alone(
+                                        action.before().bare(), action.after().bare())
+                                .isEmpty());
     }
 
     /** An update during an import overwrites settings that no configuration records, so they could not be put back. */

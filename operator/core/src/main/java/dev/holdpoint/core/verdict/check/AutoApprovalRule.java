@@ -67,7 +67,8 @@ public record AutoApprovalRule(
 
     private static Optional<String> objection(Verdict verdict) {
         return verdict.findings().stream()
-                .filter(finding -> finding.severity() != Severity.NOTE)
+                .filter(finding ->
+                        finding.severity() != Severity.NOTE || finding.rule().equals(PartlyApplied.RULE.name()))
                 .findFirst()
                 .map(finding -> "the rule " + finding.rule() + " has a finding, which takes precedence");
     }

@@ -9,8 +9,6 @@ import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The verdict's rules, in order: whether the plan is complete, whether it is authentic, what it destroys, and
@@ -50,6 +48,7 @@ public final class Checks {
             new UndeclaredEffect(),
             new CodeRuns(),
             new Drift(),
+            new PartlyApplied(),
             new Large(),
             new OutOfWindow(),
             new CustomRuleFindings(),
@@ -68,19 +67,6 @@ public final class Checks {
     /** What every rule is called and says, in the order of judging. */
     public static List<Rule> rules() {
         return ALL.stream().map(Check::rule).toList();
-    }
-
-    /** Whether a plan that people may approve rests on the lift of a guard. */
-    public static boolean usesLift(Verdict verdict) {
-        return !lifted(verdict).isEmpty();
-    }
-
-    /** The addresses of the guarded resources that the plan affects. */
-    public static Set<String> lifted(Verdict verdict) {
-        return verdict.findings().stream()
-                .filter(finding -> finding.rule().equals(Guarded.RULE.name()))
-                .map(Finding::address)
-                .collect(Collectors.toSet());
     }
 
     /** Judges a case: pure, with all findings and not just the first. */

@@ -7,14 +7,17 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.dataloss.GuardMatches;
+import dev.holdpoint.core.verdict.dataloss.LiftMatches;
 import dev.holdpoint.core.verdict.dataloss.LoweredProtection;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.input.LiftScope;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Enforces DeletionGuards. */
@@ -23,7 +26,7 @@ final class Guarded implements Check {
             "guarded",
             "a resource under a DeletionGuard is destroyed, replaced, removed from the state, moved or imported,"
                     + " or loses a protection, a column or a volume",
-            "refuse; ask, critical, if the guard was lifted for exactly this address before the change was opened",
+            "refuse; ask, critical, if the guard was lifted for exactly this address before the change was opened. With `maintenance`, a move within one type and an import that changes nothing need no lift, if the same guards cover the resource afterwards and neither address has a lift",
             "A signed guard protects this resource. Lifting a guard and destroying the resource are always"
                     + " separate steps.");
 
@@ -37,26 +40,38 @@ final class Guarded implements Check {
         List<Finding> found = new ArrayList<>();
         GuardMatches liens = new GuardMatches(seen);
         for (ClassifiedChange one : seen.classified()) {
-            harm(one)
-                    .flatMap(harm -> lien(one, liens).map(lien -> finding(one, harm, lien)))
-                    .ifPresent(found::add);
+            applying(seen, one, liens)
+                    .min(GuardMatches.STRICTEST)
+                    .ifPresent(lien -> found.add(finding(seen, one, harm(one).orElseThrow(), lien)));
         }
         for (PlannedAction drifted : seen.plan().drift()) {
             if (drifted.managed() && drifted.effect() == Effect.DELETE) {
-                liens.on(drifted).ifPresent(lien -> found.add(lost(drifted, lien)));
+                liens.on(new ClassifiedChange(drifted, seen.terms().catalog().facts(drifted, drifted.address())))
+                        .min(GuardMatches.STRICTEST)
+                        .ifPresent(lien -> found.add(lost(drifted, lien)));
             }
         }
         return found;
     }
 
-    /** Of the guard here and the one that holds the same thing elsewhere, the stricter. */
-    private static Optional<GuardMatches.Lien> lien(ClassifiedChange one, GuardMatches liens) {
-        Stream<GuardMatches.Lien> elsewhere =
-                harmToTheResource(one).stream().flatMap(harm -> liens.elsewhere(one.action()).stream());
-        return Stream.concat(liens.on(one.action()).stream(), elsewhere).min(GuardMatches.STRICTEST);
+    /** The guards that the action needs a lift of, at its own address and at others of the same resource. */
+    static Stream<GuardMatches.Lien> applying(CheckInput seen, ClassifiedChange one, GuardMatches liens) {
+        return Stream.concat(
+                harm(one).isEmpty() || isHarmless(seen, one, liens) ? Stream.empty() : liens.on(one),
+                harmToTheResource(one).stream().flatMap(harm -> liens.elsewhere(one)));
     }
 
-    private static Finding finding(ClassifiedChange one, String harm, GuardMatches.Lien lien) {
+    private static boolean isHarmless(CheckInput seen, ClassifiedChange one, GuardMatches liens) {
+        if (!seen.terms().maintenance()) {
+            return false;
+        }
+        Set<LiftScope.Kind> effects = new LiftMatches(seen, one).effects();
+        return (effects.equals(Set.of(LiftScope.Kind.MOVE))
+                        || (effects.equals(Set.of(LiftScope.Kind.IMPORT)) && Adopts.changesNothing(one.action())))
+                && liens.staysGuarded(one.action());
+    }
+
+    private static Finding finding(CheckInput seen, ClassifiedChange one, String harm, GuardMatches.Lien lien) {
         String address = one.action().address();
         boolean here = lien.address().equals(one.action().previousAddress().orElse(address));
         String as = here
@@ -80,13 +95,20 @@ final class Guarded implements Check {
                     .saw(saw + " Both have the same id; neither names an account or region.")
                     .approvers("Compare the two resources: if they are the same, reject this change.");
         }
+        if (seen.terms().maintenance()) {
+            return RULE.refuse(Tier.CRITICAL)
+                    .at(one.action())
+                    .saw(saw)
+                    .requester("If this is not intended, revert the edit.", LiftRequests.advice(seen));
+        }
         return RULE.refuse(Tier.CRITICAL)
                 .at(one.action())
                 .saw(saw)
                 .requester(
                         "Leave this resource as it is: revert the edit, or create the new resource under another address.",
                         "If the edit is intended, ask the platform team to lift the guard" + howToLift(one, lien),
-                        "After a lift, open a new change: the lift applies only to changes opened after it.");
+                        "After a lift, " + seen.background().requested().planAgain()
+                                + ": the lift applies only to changes opened after it.");
     }
 
     private static String howToLift(ClassifiedChange one, GuardMatches.Lien lien) {

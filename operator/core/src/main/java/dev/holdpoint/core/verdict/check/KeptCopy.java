@@ -1,11 +1,11 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.verdict.dataloss.LiftMatches;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.ReferenceTarget;
 import dev.holdpoint.core.verdict.input.TestedBackup;
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,11 +19,8 @@ final class KeptCopy {
 
     /** The newest, where several guards cover the thing; empty where there is none that counts. */
     static Optional<TestedBackup> of(CheckInput seen, ClassifiedChange one) {
-        String stands = one.action().previousAddress().orElse(one.action().address());
-        return seen.terms().guards().stream()
-                .filter(guard -> guard.covers(stands, one.facts()))
-                .map(guard -> guard.lifted().get(stands))
-                .filter(Objects::nonNull)
+        return new LiftMatches(seen, one)
+                .all()
                 .flatMap(lifted -> lifted.backup().stream())
                 .filter(backup -> !TestedBackup.isAutomatic(backup.copy()))
                 .filter(backup -> seen.classified().stream().noneMatch(other -> touches(other, one, backup.copy())))

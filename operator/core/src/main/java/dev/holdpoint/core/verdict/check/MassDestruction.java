@@ -29,7 +29,9 @@ final class MassDestruction implements Check {
                     + " not count, nor do attachments and associations that are replaced along with what they join. If only"
                     + " such minor resources are lost, the percentage is at least 50%",
             "refuse. Outside production, if every guard that covers a resource has a lift: ask, normal, while the"
-                    + " stack is marked `spec.disposable`; ask, high, if the change declares `intent.kind: Decommission`",
+                    + " stack is marked `spec.disposable`; ask, high, if the change declares `intent.kind: Decommission`."
+                    + " With `maintenance`: ask, high, if the change's edits explain each loss, unless it is a destroy run, loses more than half of a production stack,"
+                    + " or loses more resources of unknown types than the count",
             "So many losses are hard to review, and a wrong account, state or flag looks exactly like this.");
 
     private static final int HALF = 50;
@@ -51,9 +53,12 @@ final class MassDestruction implements Check {
         boolean declared = seen.intent().map(Intent::decommission).orElse(false)
                 && !seen.terms().production();
         if (disposable.isEmpty() && !declared) {
-            return refuse(seen, saw);
+            return LargeRemoval.applies(seen) ? LargeRemoval.finding(seen, saw) : refuse(seen, saw);
         }
         List<String> guards = new GuardMatches(seen).standing();
+        if (!guards.isEmpty() && LargeRemoval.applies(seen)) {
+            return LargeRemoval.finding(seen, saw);
+        }
         if (!guards.isEmpty()) {
             return refuse(
                     seen,
@@ -123,10 +128,7 @@ final class MassDestruction implements Check {
                     + " no reason in the configuration. " + share);
         }
         EffectivePolicy.MassDestroy limit = seen.terms().massDestroy();
-        AttachmentResources links = new AttachmentResources(lost);
-        List<ClassifiedChange> counted = lost.stream()
-                .filter(one -> !isMadeAnew(one) && !links.follows(one))
-                .toList();
+        List<ClassifiedChange> counted = counted(seen);
         if (counted.size() > limit.count()) {
             return Optional.of(
                     share + " The limit is " + FindingPhrases.count(limit.count(), "resource.", "resources."));
@@ -138,6 +140,14 @@ final class MassDestruction implements Check {
                         && counted.size() * 100L > (long) Math.max(least, one.percent()) * all)
                 .findFirst()
                 .map(one -> share + " The limit is " + one.percent() + "%.");
+    }
+
+    /** The losses that count towards the limits. */
+    static List<ClassifiedChange> counted(CheckInput seen) {
+        AttachmentResources links = new AttachmentResources(seen.lost());
+        return seen.lost().stream()
+                .filter(one -> !isMadeAnew(one) && !links.follows(one))
+                .toList();
     }
 
     private static boolean isMadeAnew(ClassifiedChange one) {

@@ -26,7 +26,7 @@ final class PlanForged implements Check {
     static final Rule RULE = new Rule(
             "plan-forged",
             "the plan file is malformed or differs from its JSON rendering; or its configuration or variables"
-                    + " differ from Git; or its state differs from the registered state beyond reported drift; or a change"
+                    + " differ from Git; or its targets or mode differ from the change; or its state differs from the registered state beyond reported drift; or a change"
                     + " starts from other values than the state has",
             "refuse; ask, high, if a provider upgrade changed how a resource is stored, so that it cannot be"
                     + " compared",
@@ -45,6 +45,7 @@ final class PlanForged implements Check {
         }
         PlanContents made = seen.contents().get();
         List<Finding> found = new ArrayList<>();
+        RepairFindings.forgery(seen, made).ifPresent(why -> found.add(forged("", why)));
         made.outline()
                 .contradictedBy(PlanOutline.of(seen.plan()))
                 .ifPresent(why -> found.add(forged("", "the plan file is not what was rendered: " + why + ".")));
@@ -60,7 +61,7 @@ final class PlanForged implements Check {
         boolean known = !(seen.registered() instanceof StateFacts.Unproven);
         StateDifference difference = new StateDifference(
                 seen.plan(), seen.terms().catalog(), registered, made.held(), made.providers(), made.foreign());
-        if (known && isMadeOn(seen.registered(), made.madeOn())) {
+        if (known && !RepairFindings.movesUnlisted(seen) && isMadeOn(seen.registered(), made.madeOn())) {
             difference.contradictions().forEach((address, why) -> found.add(forged(address, why)));
             List<String> rewritten = difference.rewritten();
             if (!rewritten.isEmpty()) {

@@ -12,8 +12,9 @@ final class PlanPartial implements Check {
     static final Rule RULE = new Rule(
             "plan-partial",
             "the plan covers only part of the configuration: `complete: false`, deferred changes, targets or"
-                    + " excludes, or resources in the prior state that the plan does not list",
-            "ask, one tier up",
+                    + " excludes, or resources in the prior state that the plan does not list; or the change requests targets or a refresh mode",
+            "ask, one tier up; normal for a refresh-only plan, high without a refresh. Refuse a requested one without `maintenance`, if a target"
+                    + " matches nothing, if it moves resources, if its edits may be why a resource is missing, or if it skips the refresh and does more than remove resources from the state",
             "Changes that a partial plan leaves out are still pending.");
 
     @Override
@@ -23,6 +24,9 @@ final class PlanPartial implements Check {
 
     @Override
     public List<Finding> judge(CheckInput seen) {
+        if (!seen.background().scope().isWhole()) {
+            return RepairFindings.of(seen);
+        }
         Plan plan = seen.plan();
         if (plan.health().errored() == Plan.Said.YES || plan.effective().isEmpty()) {
             return List.of();

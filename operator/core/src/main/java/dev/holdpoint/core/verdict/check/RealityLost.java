@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
@@ -9,13 +10,16 @@ import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.input.DataWaiver;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
+import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.core.verdict.input.ResourceName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Refuses plans whose refresh misses many resources, which usually means a wrong account or region. */
 final class RealityLost implements Check {
@@ -24,9 +28,13 @@ final class RealityLost implements Check {
             "the refresh finds more resources missing than a plan may destroy (by default more than 5, or at least"
                     + " 2 and more than 20%); or a resource that stores data, keys or secrets is missing and the plan"
                     + " creates it again",
-            "refuse",
+            "refuse. With `maintenance`: ask, critical, for a refresh-only plan that drops them from the state, for the plan that then creates"
+                    + " them again, and for creating a missing queue or log group again",
             "A wrong account, region or credential looks exactly like this, and the plan would create everything"
                     + " again there.");
+
+    private static final String REFRESH_FIRST =
+            "To accept the loss, first run `holdpoint propose --refresh-only` with `--stack`, and plan again once that is applied.";
 
     private static final int LEAST_FOR_SHARE = 2;
 
@@ -48,27 +56,90 @@ final class RealityLost implements Check {
                 && !drifted.type().startsWith(OF_ONE_MACHINE);
     }
 
-    @Override
-    public List<Finding> judge(CheckInput seen) {
-        List<String> gone = seen.plan().drift().stream()
+    private static List<String> gone(CheckInput seen) {
+        return seen.plan().drift().stream()
                 .filter(RealityLost::isGone)
                 .map(PlannedAction::address)
                 .toList();
-        int all = Math.max(gone.size(), seen.plan().prior().size() + gone.size());
+    }
+
+    private static boolean areMany(CheckInput seen, int gone) {
         EffectivePolicy.MassDestroy limit = seen.terms().massDestroy();
-        boolean much = gone.size() >= LEAST_FOR_SHARE && gone.size() * 100L > (long) limit.percent() * all;
-        if (gone.size() <= limit.count() && !much) {
+        return gone > limit.count()
+                || (gone >= LEAST_FOR_SHARE
+                        && gone * 100L
+                                > (long) limit.percent() * (seen.plan().prior().size() + gone));
+    }
+
+    /** The missing resources that a partial plan drops from the state, if they are many or stateful. */
+    static List<String> dropped(CheckInput seen) {
+        boolean many = areMany(seen, gone(seen).size());
+        return seen.plan().drift().stream()
+                .filter(action -> seen.background().scope().isPartial() && isGone(action))
+                .filter(action -> many
+                        || seen.terms()
+                                .catalog()
+                                .facts(action, action.address())
+                                .holds()
+                                .stateful())
+                .map(PlannedAction::address)
+                .toList();
+    }
+
+    @Override
+    public List<Finding> judge(CheckInput seen) {
+        if (seen.onlyRefreshes()) {
+            return dropped(seen).stream()
+                    .map(address -> RULE.ask(Tier.CRITICAL)
+                            .at(address)
+                            .saw("the refresh did not find it, and the apply drops it from the state.")
+                            .because("A wrong account, region or credential looks exactly like this.")
+                            .approvers("Look for it in the cloud's console. If it exists, reject this change."))
+                    .toList();
+        }
+        return Stream.concat(missing(seen).stream(), recreated(seen)).toList();
+    }
+
+    /** A stateful resource counts under any address of its type, because a renamed block would otherwise hide it. */
+    private static Stream<Finding> recreated(CheckInput seen) {
+        return seen.classified().stream()
+                .filter(one -> one.action().effect() == Effect.CREATE)
+                .flatMap(
+                        one -> seen.background().orders().unfinished().stream()
+                                .filter(earlier -> earlier.effects()
+                                                .has(
+                                                        OrderEffects.Kind.DROP,
+                                                        one.action().address())
+                                        || (one.facts().holds().stateful()
+                                                && earlier.effects().of(OrderEffects.Kind.DROP).stream()
+                                                        .map(Address::type)
+                                                        .anyMatch(one.action().type()::equals)))
+                                .limit(1)
+                                .map(
+                                        earlier -> RULE.ask(Tier.CRITICAL)
+                                                .at(one.action())
+                                                .saw(
+                                                        "the change " + earlier.change()
+                                                                + " dropped such a resource from the state as missing, and this plan creates a new, empty one.")
+                                                .approvers(
+                                                        "Check that the old one is really gone, and that it should not be restored and imported instead.")));
+    }
+
+    private static List<Finding> missing(CheckInput seen) {
+        List<String> gone = gone(seen);
+        int all = seen.plan().prior().size() + gone.size();
+        if (!areMany(seen, gone.size())) {
             return gone.isEmpty() || seen.disposable().isPresent() ? List.of() : madeAnew(seen);
         }
-        return List.of(
-                RULE.refuse(Tier.CRITICAL)
-                        .saw("the refresh did not find " + gone.size() + " of " + all + " resources: "
-                                + FindingPhrases.list(gone) + ".")
-                        .requester(
-                                "Look for one of them with the cloud's console or CLI, in the account where it was created.",
-                                "If it is there, the plan ran with another account, region or endpoint: have that put right, and plan"
-                                        + " again.",
-                                "If they are really gone, that is an incident: tell the platform team before anything is recreated."));
+        return List.of(RULE.refuse(Tier.CRITICAL)
+                .saw("the refresh did not find " + gone.size() + " of " + all + " resources: "
+                        + FindingPhrases.list(gone) + ".")
+                .requester(
+                        "Look for one of them with the cloud's console or CLI, in the account where it was created.",
+                        "If it is there, the plan ran with another account, region or endpoint: have that put right, and plan"
+                                + " again.",
+                        "If they are really gone, that is an incident: tell the platform team before anything is recreated."
+                                + (seen.terms().maintenance() ? " " + REFRESH_FIRST : "")));
     }
 
     /** One database is no mass, and an empty one in its place is all the more like the real one. */
@@ -90,18 +161,21 @@ final class RealityLost implements Check {
                     && !gone.facts().newVersion()) {
                 Optional.ofNullable(places.get(drifted.address()))
                         .or(() -> ResourceName.of(gone, drifted.before()).map(names::get))
-                        .ifPresent(made -> found.add(empty(gone, made)));
+                        .ifPresent(made -> found.add(empty(seen, gone, made)));
             }
         }
         return found;
     }
 
-    private static Finding empty(ClassifiedChange gone, ClassifiedChange made) {
-        if (gone.action().type().equals(LOGS)) {
+    private static Finding empty(CheckInput seen, ClassifiedChange gone, ClassifiedChange made) {
+        boolean logs = gone.action().type().equals(LOGS);
+        if (logs
+                || (seen.terms().maintenance()
+                        && DataWaiver.isTransient(gone.action().type()))) {
             return RULE.ask(Tier.CRITICAL)
                     .at(made.action())
-                    .saw("the refresh did not find " + gone.action().address()
-                            + ", which stored logs, and the plan would recreate it empty.")
+                    .saw("the refresh did not find " + gone.action().address() + ", which stored "
+                            + (logs ? "logs" : "messages") + ", and the plan would recreate it empty.")
                     .approvers("Find out who deleted it, and whether it exists in another account or region.");
         }
         return RULE.refuse(Tier.CRITICAL)
@@ -112,6 +186,8 @@ final class RealityLost implements Check {
                         "Look for it with the cloud's console or CLI, in the account and region where it was created.",
                         "If it is there, the plan ran with another account, region or alias: have that fixed, and plan again.",
                         "If it is really gone, that is an incident: tell the platform team, who can restore it and import it.",
-                        "To start over without its data, first remove its block, so that approvers accept the loss. Add it again in a later change.");
+                        seen.terms().maintenance()
+                                ? REFRESH_FIRST
+                                : "To start over without its data, first remove its block, so that approvers accept the loss. Add it again in a later change.");
     }
 }

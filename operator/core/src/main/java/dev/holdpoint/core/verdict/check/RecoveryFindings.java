@@ -4,6 +4,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.dataloss.DataResource;
+import dev.holdpoint.core.verdict.dataloss.LiftMatches;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
@@ -27,8 +28,9 @@ final class RecoveryFindings {
     /** Empty if a signed backup record decides for this resource. */
     Optional<Finding> of(ClassifiedChange one) {
         return RecoveryNeeds.lookup(seen, one, destroyed).map(lookup -> {
-            if (!isLifted(one)) {
+            if (new LiftMatches(seen, one).all().findAny().isEmpty()) {
                 return StatefulDestroy.refusal(
+                        seen,
                         one,
                         "Leave the resource in place. This plan cannot be approved, because no guard was lifted for this"
                                 + " address before the change was opened.");
@@ -44,13 +46,6 @@ final class RecoveryFindings {
                             .requester(remedy, "Otherwise leave the resource in place.");
             };
         });
-    }
-
-    private boolean isLifted(ClassifiedChange one) {
-        String address = one.action().previousAddress().orElse(one.action().address());
-        return seen.terms().guards().stream()
-                .anyMatch(guard ->
-                        guard.covers(address, one.facts()) && guard.lifted().containsKey(address));
     }
 
     private static Finding required(ClassifiedChange one, DataResource resource, RecoveryTerms terms) {

@@ -58,7 +58,7 @@ final class ReplaceRequested implements Check {
                 .saw("the change requests its replacement, but the plan does not replace it. "
                         + FindingPhrases.fate(action))
                 .because("The plan does not do what was requested.")
-                .requester("Open the change again without this address, or keep the resource in the configuration.");
+                .requester("Plan again without this address, or keep the resource in the configuration.");
     }
 
     private static Finding unmatched(String address, List<PlannedAction> actions) {

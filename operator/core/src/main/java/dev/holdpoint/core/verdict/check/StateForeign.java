@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.PriorState;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
@@ -7,6 +8,8 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.StateFacts;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Refuses plans made on another state than the stack's registered one. */
 final class StateForeign implements Check {
@@ -31,7 +34,12 @@ final class StateForeign implements Check {
                 boolean made = seen.madeOn()
                         .filter(state -> !state.lineage().isEmpty())
                         .isPresent();
-                yield seen.plan().prior().isEmpty() && !made ? List.of() : List.of(unregistered(seen));
+                // The engines put imported resources into the prior state, even in a new stack's first plan.
+                Set<String> imported = seen.plan().actions().stream()
+                        .filter(action -> action.importing() && !none.established())
+                        .map(PlannedAction::address)
+                        .collect(Collectors.toSet());
+                yield imported.containsAll(seen.plan().prior()) && !made ? List.of() : List.of(unregistered(seen));
             }
             case StateFacts.At at ->
                 seen.madeOn().map(made -> compare(at, made)).orElseGet(() -> List.of(unproven()));

@@ -44,7 +44,7 @@ final class StateLost implements Check {
                 }
                 yield first(seen);
             }
-            case StateFacts.At at -> missing(seen, at);
+            case StateFacts.At at -> RepairFindings.movesUnlisted(seen) ? List.of() : missing(seen, at);
         };
     }
 

@@ -24,7 +24,8 @@ final class StatefulDestroy implements Check {
             "refuse. Ask, critical, if the guard was lifted for exactly this address before the change was opened,"
                     + " with a signed record of a restore-tested backup from the last three days that the plan does not"
                     + " touch. With `spec.recoveryPoints`, a recovery point that Holdpoint checks replaces that record for"
-                    + " RDS, DynamoDB and S3."
+                    + " RDS, DynamoDB and S3. With `maintenance`, a lift for removing it from the state needs no backup, and"
+                    + " signers can state instead that the data is not needed; in production and for imported types that counts after 24 hours, except for queues and logs."
                     + " Ask, high, for a revoked credential, a regenerated password or key, a move between other"
                     + " types than a type and its successor if neither stores data, and more new versions at once than"
                     + " `mass-destroy` allows. Ask, normal, while a non-production stack is marked `spec.disposable`",
@@ -67,7 +68,10 @@ final class StatefulDestroy implements Check {
         if (isDrawnAnew(one)) {
             return drawnAnew(one);
         }
-        return KeptCopy.of(seen, one).map(copy -> outlived(one, copy)).orElseGet(() -> finding(one));
+        return KeptCopy.of(seen, one)
+                .map(copy -> outlived(one, copy))
+                .or(() -> WithoutBackup.finding(seen, one))
+                .orElseGet(() -> finding(seen, one));
     }
 
     private static Finding outlived(ClassifiedChange one, TestedBackup copy) {
@@ -80,9 +84,18 @@ final class StatefulDestroy implements Check {
                         "Check that the backup outlives the resource: automatic backups are deleted with their database.");
     }
 
-    private static String effect(ClassifiedChange one) {
+    static String effect(ClassifiedChange one) {
         return FindingPhrases.fate(one.action()) + " It stores "
                 + one.facts().holds().word() + ".";
+    }
+
+    /** Whether the loss of this resource is refused without a lift, even if no guard covers it. */
+    static boolean needsLift(CheckInput seen, ClassifiedChange one) {
+        return one.lost()
+                && one.facts().holds().stateful()
+                && seen.disposable().isEmpty()
+                && !isCredential(one)
+                && !isDrawnAnew(one);
     }
 
     /** A password is rotated by drawing another one; nobody knows whether something was encrypted with the old one. */
@@ -164,14 +177,15 @@ final class StatefulDestroy implements Check {
         return restore.isEmpty() ? "" : " Recovery: " + restore + ".";
     }
 
-    private static Finding finding(ClassifiedChange one) {
+    private static Finding finding(CheckInput seen, ClassifiedChange one) {
         return refusal(
+                seen,
                 one,
                 "Leave the resource in place. This plan cannot be approved, because no recent restore-tested backup is on record.");
     }
 
     /** @param last the last of the requester's steps, which says why the plan cannot be approved */
-    static Finding refusal(ClassifiedChange one, String last) {
+    static Finding refusal(CheckInput seen, ClassifiedChange one, String last) {
         String first = switch (one.action().effect()) {
             case REPLACE_DESTROY_FIRST, REPLACE_CREATE_FIRST ->
                 "Revert the edit that forces the replacement"
@@ -192,6 +206,6 @@ final class StatefulDestroy implements Check {
                 .requester(
                         first,
                         "To migrate the data, create the new resource in one change, copy and verify the data, and remove the old one in a later change.",
-                        last);
+                        seen.terms().maintenance() ? LiftRequests.advice(seen) : last);
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
@@ -55,19 +56,28 @@ final class UndeclaredEffect implements Check {
             }
         }
         List<Finding> found = new ArrayList<>();
-        outside.forEach((kind, addresses) -> found.add(finding(kind, addresses, intent, all)));
+        outside.forEach(
+                (kind, addresses) -> found.add(finding(seen.background().requested(), kind, addresses, intent, all)));
         return found;
     }
 
     /** @param all the plan's effects; a declaration that leaves one out is refused again */
     private static Finding finding(
-            Intent.Kind kind, Set<String> addresses, Intent intent, Map<Intent.Kind, Integer> all) {
+            Requested requested,
+            Intent.Kind kind,
+            Set<String> addresses,
+            Intent intent,
+            Map<Intent.Kind, Integer> all) {
         StringJoiner effects = new StringJoiner(", ");
         StringJoiner flags = new StringJoiner(" ");
+        StringJoiner comment = new StringJoiner(" ").add("/holdpoint plan");
         all.forEach((each, count) -> {
             String name = each.name().toLowerCase(Locale.ROOT);
             effects.add("{effect: " + each.name().charAt(0) + name.substring(1) + ", atMost: " + count + "}");
             flags.add("--expect " + name + "=" + count);
+            if (each == Intent.Kind.DELETE || each == Intent.Kind.REPLACE || each == Intent.Kind.FORGET) {
+                comment.add("-expect=" + name + ":" + count);
+            }
         });
         String word = kind.name().toLowerCase(Locale.ROOT);
         return RULE.refuse(Tier.HIGH)
@@ -79,8 +89,10 @@ final class UndeclaredEffect implements Check {
                         + FindingPhrases.list(addresses) + ".")
                 .requester(
                         "Find out why the plan does this. If it is not intended, correct the files.",
-                        "If it is intended, propose the change again with `" + flags
-                                + "`, or with this in `intent.effects`: `" + effects + "`.");
+                        requested == Requested.PULL_REQUEST
+                                ? "If it is intended, comment `" + comment + "`."
+                                : "If it is intended, propose the change again with `" + flags
+                                        + "`, or with this in `intent.effects`: `" + effects + "`.");
     }
 
     private static boolean covered(ClassifiedChange one, Intent.Kind kind, Intent intent, Map<String, Integer> left) {

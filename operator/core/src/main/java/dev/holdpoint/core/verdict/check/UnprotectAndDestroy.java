@@ -5,6 +5,7 @@ import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.core.verdict.dataloss.LiftMatches;
 import dev.holdpoint.core.verdict.dataloss.LoweredProtection;
 import dev.holdpoint.core.verdict.dataloss.RemovedResources;
 import dev.holdpoint.core.verdict.input.CheckInput;
@@ -19,7 +20,7 @@ final class UnprotectAndDestroy implements Check {
             "one plan weakens a protection and destroys, replaces or forgets the protected resource, or deletes"
                     + " some of its data. If the link between the two is known only after apply, it is assumed. A firewall"
                     + " or similar that is destroyed together with a stateless resource is exempt",
-            "refuse",
+            "refuse. With `maintenance`, a protecting resource may be removed together with a resource that has a lift for that",
             "A protection exists so that destroying needs a second, later decision.");
 
     @Override
@@ -35,7 +36,9 @@ final class UnprotectAndDestroy implements Check {
             List<LoweredProtection> all = LoweredProtection.in(seen, one);
             for (LoweredProtection lowered : all) {
                 if (lowered.keeps() && !lowered.ofContents() && !endsWithTheResource(gone, lowered)) {
-                    gone.without(lowered).ifPresent(lost -> found.add(finding(lowered, lost)));
+                    gone.without(lowered)
+                            .filter(lost -> !goesUnderLift(seen, gone, lowered))
+                            .ifPresent(lost -> found.add(finding(lowered, lost)));
                     all.stream()
                             .filter(LoweredProtection::ofContents)
                             .findFirst()
@@ -62,7 +65,24 @@ final class UnprotectAndDestroy implements Check {
      */
     private static boolean isLifted(CheckInput seen, ClassifiedChange gone) {
         return seen.terms().guards().stream()
-                .anyMatch(guard -> guard.lifted().containsKey(gone.action().address()));
+                .anyMatch(guard -> new LiftMatches(seen, gone)
+                        .in(guard, gone.action().address())
+                        .findAny()
+                        .isPresent());
+    }
+
+    /** A bucket's versioning is removed with the bucket, if a bound lift was the earlier decision on that bucket. */
+    private static boolean goesUnderLift(CheckInput seen, RemovedResources gone, LoweredProtection lowered) {
+        Effect effect = lowered.one().action().effect();
+        return lowered.path().isEmpty()
+                && !effect.isReplace()
+                && gone.named(lowered.one()).findAny().isPresent()
+                && gone.named(lowered.one())
+                        .allMatch(resource -> resource.action().effect() == effect
+                                && new LiftMatches(seen, resource)
+                                        .bound()
+                                        .findAny()
+                                        .isPresent());
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.core.verdict.input.GuardExemption;
 import dev.holdpoint.core.verdict.input.StateFacts;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Finds the deletion guard that covers a resource in a plan. Guards follow the real resource: importing it under a
@@ -54,29 +56,41 @@ public final class GuardMatches {
      */
     public record Lien(Guard guard, String address, Optional<GuardExemption> lifted, boolean sure) {}
 
-    /** The guard that covers the place where it stands, or where it would. */
-    public Optional<Lien> on(PlannedAction action) {
-        // Where it stands today: of a thing that moves, the address before.
-        String stands = action.previousAddress().orElse(action.address());
+    /** The guards that cover its address, before or after a move. A lift names the address before. */
+    public Stream<Lien> on(ClassifiedChange one) {
+        PlannedAction action = one.action();
         return guards.stream()
-                .filter(guard -> covers(guard, action, action.address()) || covers(guard, action, stands))
-                .map(guard -> lien(guard, stands, true))
-                .min(STRICTEST);
+                .filter(guard ->
+                        covers(guard, action, action.address()) || covers(guard, action, action.stateAddress()))
+                .map(guard -> lien(guard, one, action.stateAddress(), true));
     }
 
-    /** The guard that covers the same thing at another address. */
-    public Optional<Lien> elsewhere(PlannedAction action) {
+    /** The guards that cover the same resource at another address. */
+    public Stream<Lien> elsewhere(ClassifiedChange one) {
+        PlannedAction action = one.action();
         Optional<ResourceIdentity> resource = ResourceIdentity.of(action.type(), action.before());
         return resource.stream()
-                .flatMap(one -> one.keys().flatMap(key -> named.getOrDefault(key, Map.of()).entrySet().stream()))
+                .flatMap(it -> it.keys().flatMap(key -> named.getOrDefault(key, Map.of()).entrySet().stream()))
                 .filter(other -> !other.getKey().equals(action.address())
                         && !action.previousAddress().equals(Optional.of(other.getKey()))
                         && other.getValue().is(resource.get()))
                 .flatMap(other -> guards.stream()
                         .filter(guard -> covers(guard, action, other.getKey()))
-                        .map(guard ->
-                                lien(guard, other.getKey(), other.getValue().isSure(resource.get()))))
-                .min(STRICTEST);
+                        .map(guard -> lien(
+                                guard, one, other.getKey(), other.getValue().isSure(resource.get()))));
+    }
+
+    /** Whether the resource has the same type, catalog entry and guards at its new address, and neither address has a lift. */
+    public boolean staysGuarded(PlannedAction action) {
+        String from = action.stateAddress();
+        String to = action.address();
+        return Address.type(from).equals(action.type())
+                && seen.terms()
+                        .catalog()
+                        .facts(action, from)
+                        .equals(seen.terms().catalog().facts(action, to))
+                && Stream.of(from, to).noneMatch(seen.background().liftedAddresses()::contains)
+                && guards.stream().allMatch(guard -> !covers(guard, action, from) || covers(guard, action, to));
     }
 
     /** Guards that nobody lifted for anything, and that cover something that stands. */
@@ -96,7 +110,11 @@ public final class GuardMatches {
         return guard.covers(address, seen.terms().catalog().facts(action, address));
     }
 
-    private static Lien lien(Guard guard, String address, boolean sure) {
-        return new Lien(guard, address, Optional.ofNullable(guard.lifted().get(address)), sure);
+    private Lien lien(Guard guard, ClassifiedChange one, String address, boolean sure) {
+        return new Lien(
+                guard,
+                address,
+                new LiftMatches(seen, one).in(guard, address).min(Comparator.comparing(GuardExemption::since)),
+                sure);
     }
 }

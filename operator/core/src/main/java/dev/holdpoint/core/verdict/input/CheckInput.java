@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.input;
 
+import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Plan;
@@ -49,7 +50,8 @@ public record CheckInput(
         Optional<Intent> intent,
         List<ScanFinding> scan,
         List<CustomFinding> own,
-        ResourceIndex made) {
+        ResourceIndex made,
+        ChangeBackground background) {
     public CheckInput {
         classified = List.copyOf(classified);
         scan = List.copyOf(scan);
@@ -74,12 +76,14 @@ public record CheckInput(
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                new ResourceIndex(plan, classified));
+                new ResourceIndex(plan, classified),
+                ChangeBackground.NONE);
     }
 
     /** With the state under custody, and what the plan file says of its own. */
     public CheckInput on(StateFacts state, Optional<PriorState> start) {
-        return new CheckInput(plan, classified, terms, state, contents, source, quiet, start, intent, scan, own, made);
+        return new CheckInput(
+                plan, classified, terms, state, contents, source, quiet, start, intent, scan, own, made, background);
     }
 
     /** With what the plan file holds, and what Git has for it. */
@@ -96,7 +100,8 @@ public record CheckInput(
                 intent,
                 scan,
                 own,
-                made);
+                made,
+                background);
     }
 
     /** With what Git has for it, where no plan file is at hand. */
@@ -113,7 +118,8 @@ public record CheckInput(
                 intent,
                 scan,
                 own,
-                made);
+                made,
+                background);
     }
 
     /** With what changed in the configuration and shows in no plan. */
@@ -130,25 +136,72 @@ public record CheckInput(
                 intent,
                 scan,
                 own,
-                made);
+                made,
+                background);
+    }
+
+    public CheckInput with(ChangeBackground facts) {
+        return new CheckInput(
+                plan, classified, terms, registered, contents, source, quiet, madeOn, intent, scan, own, made, facts);
+    }
+
+    /** Whether the change requests a plan that only updates the state. */
+    public boolean onlyRefreshes() {
+        return background.scope().refresh() == PlanScope.Refresh.ONLY;
     }
 
     /** With what was declared. */
     public CheckInput declaring(Optional<Intent> declared) {
         return new CheckInput(
-                plan, classified, terms, registered, contents, source, quiet, madeOn, declared, scan, own, made);
+                plan,
+                classified,
+                terms,
+                registered,
+                contents,
+                source,
+                quiet,
+                madeOn,
+                declared,
+                scan,
+                own,
+                made,
+                background);
     }
 
     /** With what the static scan found. */
     public CheckInput scanned(List<ScanFinding> found) {
         return new CheckInput(
-                plan, classified, terms, registered, contents, source, quiet, madeOn, intent, found, own, made);
+                plan,
+                classified,
+                terms,
+                registered,
+                contents,
+                source,
+                quiet,
+                madeOn,
+                intent,
+                found,
+                own,
+                made,
+                background);
     }
 
     /** With what the rules of your own policies found. */
     public CheckInput ruled(List<CustomFinding> found) {
         return new CheckInput(
-                plan, classified, terms, registered, contents, source, quiet, madeOn, intent, scan, found, made);
+                plan,
+                classified,
+                terms,
+                registered,
+                contents,
+                source,
+                quiet,
+                madeOn,
+                intent,
+                scan,
+                found,
+                made,
+                background);
     }
 
     /** Strings that the registered state marks as sensitive. */
@@ -204,7 +257,8 @@ public record CheckInput(
 
     /** Whether the plan leaves something of the configuration out. */
     public boolean isPartial() {
-        return contents.filter(PlanContents::targeted).isPresent()
+        return onlyRefreshes()
+                || contents.filter(PlanContents::targeted).isPresent()
                 || plan.health().complete() == Plan.Said.NO
                 || plan.health().deferred()
                 || (plan.health().complete() == Plan.Said.NOTHING && !made.isWhole());

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param closed why nothing may be applied now; also empty if another component delays the apply until the window opens
  * @param disposable the last day on which the stack counts as disposable; empty if it never did, or no longer does
  * @param recovery empty unless the stack lets Holdpoint check recovery points
+ * @param maintenance whether every policy has that option
  */
 public record EffectivePolicy(
         boolean production,
@@ -31,7 +32,8 @@ public record EffectivePolicy(
         Optional<String> closed,
         Optional<LocalDate> disposable,
         Optional<RecoveryTerms> recovery,
-        PlanIdentity planIdentity) {
+        PlanIdentity planIdentity,
+        boolean maintenance) {
     public EffectivePolicy {
         guards = List.copyOf(guards);
         gate = List.copyOf(gate);
@@ -50,25 +52,71 @@ public record EffectivePolicy(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                PlanIdentity.UNKNOWN);
+                PlanIdentity.UNKNOWN,
+                false);
     }
 
     /** With the stack's opt-in to recovery points. */
     public EffectivePolicy recovering(Optional<RecoveryTerms> terms) {
         return new EffectivePolicy(
-                production, guards, massDestroy, permits, catalog, gate, closed, disposable, terms, planIdentity);
+                production,
+                guards,
+                massDestroy,
+                permits,
+                catalog,
+                gate,
+                closed,
+                disposable,
+                terms,
+                planIdentity,
+                maintenance);
+    }
+
+    public EffectivePolicy withMaintenance(boolean allowed) {
+        return new EffectivePolicy(
+                production,
+                guards,
+                massDestroy,
+                permits,
+                catalog,
+                gate,
+                closed,
+                disposable,
+                recovery,
+                planIdentity,
+                allowed);
     }
 
     /** With the identity of the stack's plan runs. */
     public EffectivePolicy plannedAs(PlanIdentity identity) {
         return new EffectivePolicy(
-                production, guards, massDestroy, permits, catalog, gate, closed, disposable, recovery, identity);
+                production,
+                guards,
+                massDestroy,
+                permits,
+                catalog,
+                gate,
+                closed,
+                disposable,
+                recovery,
+                identity,
+                maintenance);
     }
 
     /** With what the gate lives on. */
     public EffectivePolicy living(List<String> on) {
         return new EffectivePolicy(
-                production, guards, massDestroy, permits, catalog, on, closed, disposable, recovery, planIdentity);
+                production,
+                guards,
+                massDestroy,
+                permits,
+                catalog,
+                on,
+                closed,
+                disposable,
+                recovery,
+                planIdentity,
+                maintenance);
     }
 
     /** At a moment at which nothing may be applied, for this reason. */
@@ -83,22 +131,43 @@ public record EffectivePolicy(
                 Optional.of(why),
                 disposable,
                 recovery,
-                planIdentity);
+                planIdentity,
+                maintenance);
     }
 
     /** With what the platform said of the stack's end, where that counts today. */
     public EffectivePolicy disposable(Optional<LocalDate> until) {
         return new EffectivePolicy(
-                production, guards, massDestroy, permits, catalog, gate, closed, until, recovery, planIdentity);
+                production,
+                guards,
+                massDestroy,
+                permits,
+                catalog,
+                gate,
+                closed,
+                until,
+                recovery,
+                planIdentity,
+                maintenance);
     }
 
     /** With these guards lifted, by name: for which addresses, and how. */
-    public EffectivePolicy lifting(Map<String, Map<String, GuardExemption>> lifted) {
+    public EffectivePolicy lifting(Map<String, Map<String, List<GuardExemption>>> lifted) {
         List<Guard> now = guards.stream()
                 .map(guard -> guard.lifting(lifted.getOrDefault(guard.name(), Map.of())))
                 .toList();
         return new EffectivePolicy(
-                production, now, massDestroy, permits, catalog, gate, closed, disposable, recovery, planIdentity);
+                production,
+                now,
+                massDestroy,
+                permits,
+                catalog,
+                gate,
+                closed,
+                disposable,
+                recovery,
+                planIdentity,
+                maintenance);
     }
 
     /**

@@ -19,7 +19,11 @@ import java.util.Set;
  * @param lifted exact addresses for which people lifted it before the change was opened
  */
 public record Guard(
-        String name, List<String> addresses, List<String> types, Set<Holds> holds, Map<String, GuardExemption> lifted) {
+        String name,
+        List<String> addresses,
+        List<String> types,
+        Set<Holds> holds,
+        Map<String, List<GuardExemption>> lifted) {
     public Guard {
         addresses = List.copyOf(addresses);
         types = List.copyOf(types);
@@ -33,7 +37,7 @@ public record Guard(
     }
 
     /** The same one, lifted for these. */
-    public Guard lifting(Map<String, GuardExemption> addresses) {
+    public Guard lifting(Map<String, List<GuardExemption>> addresses) {
         return new Guard(name, this.addresses, types, holds, addresses);
     }
 

@@ -8,5 +8,12 @@ import java.util.Optional;
  *
  * @param since when the ledger recorded the first version of the guard with this exemption
  * @param backup a backup of the resource's data; empty if nobody signed for a recent one
+ * @param scope empty if it allows any effect on any resource at its address
  */
-public record GuardExemption(Instant since, Optional<TestedBackup> backup) {}
+public record GuardExemption(
+        Instant since, Optional<TestedBackup> backup, Optional<LiftScope> scope, Optional<DataWaiver> waiver) {
+    /** Bound to its address alone. */
+    public GuardExemption(Instant since, Optional<TestedBackup> backup) {
+        this(since, backup, Optional.empty(), Optional.empty());
+    }
+}

@@ -27,7 +27,8 @@ class KeptCopyTest {
     private static Guard lifted(String pattern, String address, String copy) {
         return new Guard("keep", List.of(pattern), List.of(), Set.of())
                 .lifting(Map.of(
-                        address, new GuardExemption(MONDAY, Optional.of(new TestedBackup(copy, MONDAY, MONDAY)))));
+                        address,
+                        List.of(new GuardExemption(MONDAY, Optional.of(new TestedBackup(copy, MONDAY, MONDAY))))));
     }
 
     private static Cases orders(Guard guard) {

@@ -35,9 +35,10 @@ class LiftTest {
 
     private static final Instant MONDAY = Instant.parse("2026-12-14T08:00:00Z");
 
-    private static Map<String, GuardExemption> lifted(String... addresses) {
+    private static Map<String, List<GuardExemption>> lifted(String... addresses) {
         return Stream.of(addresses)
-                .collect(Collectors.toMap(address -> address, address -> new GuardExemption(MONDAY, Optional.empty())));
+                .collect(Collectors.toMap(
+                        address -> address, address -> List.of(new GuardExemption(MONDAY, Optional.empty()))));
     }
 
     private static Finding guarded(CheckInput seen) {

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanOutline;
@@ -162,7 +163,7 @@ class MassRulesTest {
                 Map.of(),
                 Map.of(),
                 new ConfigurationSnapshot(new TreeMap<>()),
-                false,
+                PlanScope.WHOLE,
                 destroys,
                 true);
     }

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanOutline;
@@ -114,7 +115,7 @@ class ProviderRetargetedTest {
                 Map.of(was, held),
                 Map.of(now, provider),
                 new ConfigurationSnapshot(new TreeMap<>()),
-                false,
+                PlanScope.WHOLE,
                 false,
                 true);
         return seen.on(new StateFacts.At(state, true), Optional.of(new PriorState("l", 7)))

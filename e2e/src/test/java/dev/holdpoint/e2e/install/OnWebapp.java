@@ -1,0 +1,117 @@
+package dev.holdpoint.e2e.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.EmptyCluster;
+import dev.holdpoint.e2e.cluster.GoTool;
+import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.e2e.cluster.InstalledCluster;
+import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.e2e.docs.DocPage;
+import dev.holdpoint.e2e.forge.GiteaUser;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A journey on pods that starts with {@code examples/webapp} in a mock AWS, and with {@code init} and {@code install} by one person. */
+abstract class OnWebapp {
+    static final Path ROOT =
+            Path.of(System.getProperty("holdpoint.root", ".")).toAbsolutePath().normalize();
+    static final String REPOSITORY = "/repos/" + FirstDay.REPOSITORY;
+    static final String APPROVE = "(?m)^ *(holdpoint approve .*)$";
+
+    final Cache cache = Cache.ofThisMachine();
+    final Progress progress = new Progress(System.err, cache);
+    final DocPage page = DocPage.of(ROOT, "docs/start/getting-started.md");
+    final List<String> typed = new ArrayList<>();
+    final StringBuilder published = new StringBuilder();
+    NewUser ada;
+    GiteaUser browser;
+
+    interface Journey {
+        void run() throws IOException;
+    }
+
+    void onWebapp(Journey journey) throws IOException {
+        InstalledCluster.trouble()
+                .or(() -> new GoTools(ROOT, cache, progress).unavailable(GoTool.GITEA))
+                .ifPresent(why -> abort(why));
+        FirstDay day = new FirstDay(ROOT, cache, EmptyCluster.NAME, progress);
+        try (EmptyCluster empty = EmptyCluster.start(day)) {
+            day.install(empty.cluster());
+            ada = day.user(empty.cluster());
+            browser = day.gitea(empty.cluster()).user("ada");
+            install();
+            journey.run();
+        }
+    }
+
+    /** Without a terminal, the answers to the questions are flags. */
+    private void install() {
+        String written = type(step("init") + " $LOCAL_FLAGS --yes --local-values --aws-account 123456789012");
+        type("echo yes | { " + found("(terraform -chdir=.*)", written) + "; } >~/roles.log");
+        String installed = type(step("install") + " --import-states");
+        assertThat(review(installed, "import")).contains("37 resources", "No changes");
+        type(found(APPROVE, installed));
+        type(step("agent kubeconfig"));
+    }
+
+    void approve(String proposed, String review) {
+        type(found(APPROVE, review));
+        String pull = REPOSITORY + "/pulls/" + pullRequest(proposed);
+        await(pull + " is merged", () -> browser.get(pull).path("merged").asBoolean());
+        ada.type("git pull -q --ff-only --autostash");
+        assertThat(ada.type("git status --porcelain")).isEmpty();
+    }
+
+    String review(String output, String name) {
+        String pull = pullRequest(output);
+        await("the review is on the pull request", () -> comments(pull).contains("<!-- holdpoint:review -->"));
+        String review = comments(pull);
+        TextFile.write(ROOT.resolve("e2e/target/webapp-reviews/" + pull + "-" + name + ".md"), review);
+        published.append(review);
+        return review;
+    }
+
+    void await(String what, BooleanSupplier condition) {
+        assertThat(Wait.quietly(Duration.ofMinutes(10), Duration.ofSeconds(2), condition))
+                .withFailMessage(() -> "Expected that " + what + ":\n"
+                        + ada.attempt("holdpoint list").output())
+                .isTrue();
+    }
+
+    String comments(String pull) {
+        return String.join(
+                "\n", browser.get(REPOSITORY + "/issues/" + pull + "/comments").findValuesAsText("body"));
+    }
+
+    String step(String command) {
+        return page.block("holdpoint " + command).strip();
+    }
+
+    String type(String line) {
+        typed.add(line);
+        String output = ada.type(line);
+        published.append(output);
+        return output;
+    }
+
+    static String pullRequest(String output) {
+        return found("https://\\S+/pulls/(\\d+)", output);
+    }
+
+    static String found(String pattern, String text) {
+        Matcher matcher = Pattern.compile(pattern).matcher(text);
+        assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
+        return matcher.group(1);
+    }
+}

@@ -1,0 +1,7 @@
+package dev.holdpoint.api;
+
+/** How a plan that repairs a stack reads its resources. */
+public enum RefreshMode {
+    Only,
+    Skip
+}

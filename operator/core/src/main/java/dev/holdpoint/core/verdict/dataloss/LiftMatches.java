@@ -1,0 +1,89 @@
+package dev.holdpoint.core.verdict.dataloss;
+
+import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.input.Guard;
+import dev.holdpoint.core.verdict.input.GuardExemption;
+import dev.holdpoint.core.verdict.input.LiftScope;
+import dev.holdpoint.core.verdict.input.StateFacts;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the lifts that allow one planned action. */
+public record LiftMatches(CheckInput seen, ClassifiedChange one) {
+    /** The effects that a lift must allow. */
+    public Set<LiftScope.Kind> effects() {
+        PlannedAction action = one.action();
+        Set<LiftScope.Kind> effects = EnumSet.noneOf(LiftScope.Kind.class);
+        if (action.effect() == Effect.FORGET) {
+            effects.add(LiftScope.Kind.FORGET);
+        } else if (action.effect().isLoss() && (!one.renewed() || one.renamed())) {
+            effects.add(LiftScope.Kind.DESTROY);
+        } else {
+            LoweredProtection.in(one)
+                    .forEach(
+                            it -> effects.add(it.ofContents() ? LiftScope.Kind.DELETE_DATA : LiftScope.Kind.UNPROTECT));
+        }
+        if (action.importing()) {
+            effects.add(LiftScope.Kind.IMPORT);
+        }
+        if (action.moves()) {
+            effects.add(LiftScope.Kind.MOVE);
+        }
+        return effects;
+    }
+
+    public Optional<ResourceIdentity> identity() {
+        PlannedAction action = one.action();
+        // A plan has no values for a resource that only moves.
+        return action.before().isEmpty()
+                        && action.effect() != Effect.DEPOSED_DELETE
+                        && seen.registered() instanceof StateFacts.At(var state, var established)
+                ? Optional.ofNullable(state.resources().get(action.stateAddress()))
+                : ResourceIdentity.of(action.type(), action.before());
+    }
+
+    /** Names a resource whose identity is missing or sensitive: within one version of the state, its address is enough. */
+    public String stateVersion() {
+        return (one.action().effect() == Effect.DEPOSED_DELETE ? "the deposed object" : "the resource")
+                + " in state serial "
+                + (seen.registered() instanceof StateFacts.At(var state, var established) ? state.serial() : 0);
+    }
+
+    /** The guard's lifts of this address that allow the action. With {@code maintenance}, a lift of the address alone allows nothing,
+     * because an ordinary change could have moved another resource there while people were signing. */
+    public Stream<GuardExemption> in(Guard guard, String address) {
+        return guard.lifted().getOrDefault(address, List.of()).stream()
+                .filter(lift ->
+                        lift.scope().map(this::allows).orElse(!seen.terms().maintenance()));
+    }
+
+    private boolean allows(LiftScope scope) {
+        return scope.effects().containsAll(effects())
+                && (scope.resource().equals(stateVersion())
+                        || identity().map(ResourceIdentity::label).equals(Optional.of(scope.resource())));
+    }
+
+    /** The lifts of its own address. With {@code maintenance}, a bound lift counts even if its guard does not cover the resource. */
+    public Stream<GuardExemption> all() {
+        String address = one.action().stateAddress();
+        return seen.terms().guards().stream()
+                .flatMap(guard ->
+                        in(guard, address).filter(lift -> isBound(lift) || guard.covers(address, one.facts())));
+    }
+
+    /** The lifts that are bound to this resource and effect; none without {@code maintenance}. */
+    public Stream<GuardExemption> bound() {
+        return all().filter(this::isBound);
+    }
+
+    private boolean isBound(GuardExemption lift) {
+        return seen.terms().maintenance() && lift.scope().isPresent();
+    }
+}
