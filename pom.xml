@@ -647,6 +647,10 @@
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>true</trimStackTrace>
             <argLine>-Xmx1g ${test.compilers} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+            <environmentVariables>
+              <!-- Without a UTF-8 locale, as in a bare container, Java cannot name the files of some tests. -->
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <systemPropertyVariables>
               <holdpoint.root>${maven.multiModuleProjectDirectory}</holdpoint.root>
               <holdpoint.fast>${holdpoint.fast}</holdpoint.fast>

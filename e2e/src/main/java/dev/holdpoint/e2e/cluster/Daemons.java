@@ -117,12 +117,14 @@ public final class Daemons {
             return;
         }
         if (!grace.isZero()) {
-            Command.of("kill", "-TERM", Long.toString(pid)).attempt();
+            Command.of("bash", "-c", "kill \"$@\"", "kill", "-TERM", Long.toString(pid))
+                    .attempt();
             if (Wait.quietly(grace, POLL, () -> !ProcFs.startTime(pid).equals(started))) {
                 return;
             }
         }
-        Command.of("kill", "-KILL", Long.toString(pid)).attempt();
+        Command.of("bash", "-c", "kill \"$@\"", "kill", "-KILL", Long.toString(pid))
+                .attempt();
         Wait.until(
                 "process " + pid + " is gone",
                 Duration.ofSeconds(20),

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
@@ -113,12 +114,17 @@ abstract class IntakeContract extends OnTriggeredStack {
 
     @Test
     void after_a_targeted_apply_the_pull_request_stays_open_until_a_full_plan_is_applied() throws IOException {
-        install();
+        install(settings -> {
+            if (settings instanceof ChangePolicy policy) {
+                policy.getSpec().maintenance = true;
+            }
+        });
         long number = open("dora");
         nextChange();
         hosted.comment("dora", number, "/holdpoint plan -target='terraform_data.alarm'");
         assertThat(nextChange().getSpec().targets).containsExactly("terraform_data.alarm");
         publish();
+        shop.approve("ada");
         approveAs("carl");
         apply(new ApplyOutcome.Applied(0, 0));
 

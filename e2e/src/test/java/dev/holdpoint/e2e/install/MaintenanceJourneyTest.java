@@ -84,7 +84,7 @@ class MaintenanceJourneyTest extends OnWebapp {
 
     private void renameTheDatabaseAndImportATable() throws IOException {
         aws("dynamodb", "DynamoDB_20120810.CreateTable", """
-    {"TableName": "carts", "BillingMode": "PAY_PER_REQUEST", "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}],
+    {"TableName": "coupons", "BillingMode": "PAY_PER_REQUEST", "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}],
      "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}]}""");
         branch("tidy");
         WebappChanges.replace(
@@ -98,11 +98,11 @@ class MaintenanceJourneyTest extends OnWebapp {
       to   = aws_db_instance.orders
     }
     import {
-      to = aws_dynamodb_table.carts
-      id = "carts"
+      to = aws_dynamodb_table.coupons
+      id = "coupons"
     }
-    resource "aws_dynamodb_table" "carts" {
-      name         = "carts"
+    resource "aws_dynamodb_table" "coupons" {
+      name         = "coupons"
       billing_mode = "PAY_PER_REQUEST"
       hash_key     = "id"
       attribute {
@@ -111,8 +111,8 @@ class MaintenanceJourneyTest extends OnWebapp {
       }
     }
     """);
-        applied(type(PROPOSE + " --title 'Rename the database, import the carts'"), "tier normal");
-        assertThat(type("holdpoint state show webapp")).contains("aws_db_instance.orders", "aws_dynamodb_table.carts");
+        applied(type(PROPOSE + " --title 'Rename the database, import the coupons'"), "tier normal");
+        assertThat(type("holdpoint state show webapp")).contains("aws_db_instance.orders", "aws_dynamodb_table.coupons");
     }
 
     private void recreateAQueue() {

@@ -10,6 +10,7 @@ import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.DriftResult;
 import dev.holdpoint.api.DriftStatus;
 import dev.holdpoint.api.DriftedResource;
+import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.MemberStatus;
@@ -19,6 +20,7 @@ import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.core.verdict.input.DataWaiver;
 import dev.holdpoint.ports.CopyHealth;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.ShopAtWork;
@@ -98,6 +100,18 @@ class NotifierTest {
         assertThat(webhook.events()).containsExactly("approval-needed");
         assertThat(item(0).has("title")).isFalse();
         assertThat(webhook.accepted.toString()).doesNotContain(KEY, WebhookReceiver.TOKEN);
+    }
+
+    @Test
+    void a_request_for_approval_names_data_without_a_backup() {
+        FindingStatus finding = new FindingStatus();
+        finding.address = "aws_s3_bucket.thumbnails";
+        finding.saw = DataWaiver.NO_BACKUP + " Will be destroyed.";
+        create("one", Phase.AwaitingApproval, "approvers");
+        edit("one", status -> status.findings = List.of(finding));
+        shop.run(10, 60);
+
+        assertThat(item(0).path("detail").asText()).endsWith("no backup exists: aws_s3_bucket.thumbnails");
     }
 
     @Test

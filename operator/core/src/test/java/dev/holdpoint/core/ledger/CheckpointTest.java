@@ -11,15 +11,22 @@ import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.InputVersions;
+import dev.holdpoint.core.flow.StagingGate;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.core.verdict.input.EarlierOrders;
+import dev.holdpoint.core.verdict.input.OrderEffects;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -265,5 +272,52 @@ class CheckpointTest {
         assertThat(approved.recorded(Book.UID, 1).rejected()).isEmpty();
         assertThat(rejected.recorded(Book.UID, 1).rejected()).containsOnly("ada");
         assertThat(rejected.contains(approved.head())).isFalse();
+    }
+
+    private String summed(OrderEffects.Kind kind, String value) {
+        return run(ChangeEnded.End.APPLIED, Tier.NORMAL, it -> it.with(OrderEffects.NONE.with(kind, Stream.of(value))));
+    }
+
+    @Test
+    void imports_used_lifts_and_the_baseline_before_a_targeted_apply_are_carried() {
+        String first = summed(OrderEffects.Kind.CREATE, "server.a");
+        String imports = summed(OrderEffects.Kind.IMPORT, "db");
+        summed(OrderEffects.Kind.IMPORT, "db");
+        String lifted = summed(OrderEffects.Kind.LIFT, OrderEffects.liftKey("db.a"));
+        String baseline = summed(OrderEffects.Kind.UPDATE, "server.a");
+        String targeted = summed(OrderEffects.Kind.PARTIAL, OrderEffects.TARGET);
+
+        History resumed = checkpoint();
+
+        assertThat(changes(resumed)).containsExactlyInAnyOrder(first, imports, lifted, baseline, targeted);
+        for (History history : List.of(book.history(), resumed)) {
+            OrderHistory past = new OrderHistory(history, Book.STACK, "next", LATER);
+            EarlierOrders earlier = past.read(history.proven(), 1, 1000, any -> false);
+            assertThat(earlier.imported()).contains(Set.of("db"));
+            assertThat(earlier.unfinished())
+                    .extracting(EarlierOrders.Unfinished::change)
+                    .containsExactly("agents/" + targeted);
+            assertThat(past.hasUsedLift("db.a", Instant.EPOCH)).isTrue();
+            assertThat(past.hasUsedLift("db.a", LATER))
+                    .as("a lift that was signed later")
+                    .isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OrderEffects.TARGET, OrderEffects.REFRESH_ONLY})
+    void a_partial_apply_never_satisfies_staging(String kind) {
+        InputVersion module = new InputVersion("modules/db", "1", "1");
+        Supplier<StagingGate> gate = () -> StagingGate.judge(
+                List.of(module),
+                StackApply.of(book.history().proven(), Book.STACK),
+                any -> Optional.of(new InputVersions(List.of(module))),
+                Duration.ZERO,
+                LATER);
+
+        summed(OrderEffects.Kind.PARTIAL, kind);
+        assertThat(gate.get()).isInstanceOf(StagingGate.Waiting.class);
+        apply(1);
+        assertThat(gate.get()).isInstanceOf(StagingGate.Passed.class);
     }
 }
