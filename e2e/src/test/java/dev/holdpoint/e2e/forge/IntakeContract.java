@@ -124,7 +124,7 @@ abstract class IntakeContract extends OnTriggeredStack {
         hosted.comment("dora", number, "/holdpoint plan -target='terraform_data.alarm'");
         assertThat(nextChange().getSpec().targets).containsExactly("terraform_data.alarm");
         publish();
-        shop.approve("ada");
+        shop.roles.vote("ada", 1, "approve");
         approveAs("carl");
         apply(new ApplyOutcome.Applied(0, 0));
 
