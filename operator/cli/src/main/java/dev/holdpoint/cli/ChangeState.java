@@ -1,5 +1,7 @@
 package dev.holdpoint.cli;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
@@ -77,11 +79,13 @@ public final class ChangeState {
                 ? List.of()
                 : Objects.requireNonNullElse(change.getStatus().findings, List.of());
         StringBuilder text = new StringBuilder();
+        Set<String> said = new HashSet<>();
         findings.stream().filter(finding -> "refuse".equals(finding.severity)).forEach(finding -> {
             text.append("\n  ")
                     .append(Sentences.visible(finding.rule + (finding.address == null ? "" : " " + finding.address)
                             + ": " + finding.saw));
-            Objects.requireNonNullElse(finding.remedy, List.<String>of())
+            Objects.requireNonNullElse(finding.remedy, List.<String>of()).stream()
+                    .filter(said::add)
                     .forEach(step -> text.append("\n    ").append(Sentences.visible(step)));
         });
         return text.isEmpty() ? " " + message(change) : text.toString();
