@@ -4,10 +4,12 @@ import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.CloudSpec;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.cli.adopt.CloudUse.Cloud;
+import dev.holdpoint.core.scan.Constants;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
+import dev.holdpoint.core.scan.terragrunt.UnitValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,12 +50,10 @@ final class CloudNeeds {
                 .workspace
                 .or(() -> draft.deployment.environment)
                 .orElse("default");
-        for (Body module : modules.byFolder().values()) {
-            boolean root = module.equals(modules.root());
-            StaticValues values = new StaticValues(module, root ? modules.values() : Map.of(), workspace);
-            for (Block provider : module.blocks("provider")) {
+        for (Constants.Scope values : modules.constants().apply(workspace)) {
+            for (Block provider : values.body().blocks("provider")) {
                 // A module's block with only an alias stands for a configuration that its caller passes.
-                if (root
+                if (values.isRoot()
                         || !provider.body().blocks().isEmpty()
                         || provider.body().attributes().stream()
                                 .anyMatch(it -> !it.name().equals("alias"))) {
@@ -67,8 +67,8 @@ final class CloudNeeds {
                             });
                 }
             }
-            needs.callerIdentity(module);
         }
+        modules.byFolder().values().forEach(needs::callerIdentity);
         boolean implicit = clouds.contains(Cloud.AWS) && !needs.withoutProfile && needs.profiles.isEmpty();
         return new CloudUse(
                 clouds,
@@ -78,13 +78,15 @@ final class CloudNeeds {
                 needs.regions.stream().findFirst());
     }
 
-    private void aws(Block provider, StaticValues values) {
-        Optional<Expr> region = setting(provider, values, "region");
+    private void aws(Block provider, Constants.Scope values) {
+        Optional<UnitValue> region = setting(provider, values, "region");
         lacksRegion |= region.isEmpty();
-        region.flatMap(values::text).filter(it -> it.matches(AwsProfile.REGION)).ifPresent(regions::add);
+        region.flatMap(UnitValue::string)
+                .filter(it -> it.matches(AwsProfile.REGION))
+                .ifPresent(regions::add);
 
-        Optional<Expr> profile = setting(provider, values, "profile");
-        Optional<String> name = profile.flatMap(values::text).filter(it -> it.matches(AwsProfile.NAME));
+        Optional<UnitValue> profile = setting(provider, values, "profile");
+        Optional<String> name = profile.flatMap(UnitValue::string).filter(it -> it.matches(AwsProfile.NAME));
         name.ifPresent(profiles::add);
         withoutProfile |= name.isEmpty();
         if (profile.isPresent() && name.isEmpty()) {
@@ -109,11 +111,11 @@ final class CloudNeeds {
         List.of("access_key", "shared_config_files").forEach(it -> fixedLogin(provider, values, it));
     }
 
-    private void google(Block provider, StaticValues values) {
+    private void google(Block provider, Constants.Scope values) {
         List.of("credentials", "impersonate_service_account").forEach(it -> fixedLogin(provider, values, it));
     }
 
-    private void fixedLogin(Block provider, StaticValues values, String name) {
+    private void fixedLogin(Block provider, Constants.Scope values, String name) {
         if (setting(provider, values, name).isPresent()) {
             draft.notes.add(
                     label(provider) + " sets " + name
@@ -148,9 +150,9 @@ final class CloudNeeds {
     }
 
     /** Empty also for null and for an empty string, which providers treat as unset. */
-    private static Optional<Expr> setting(Block block, StaticValues values, String name) {
-        return Blocks.value(block, name)
-                .filter(value -> !values.isNull(value) && !values.text(value).equals(Optional.of("")));
+    private static Optional<UnitValue> setting(Block block, Constants.Scope values, String name) {
+        return Optional.of(values.argument(block, name))
+                .filter(value -> value != UnitValue.Special.NULL && !value.equals(UnitValue.of("")));
     }
 
     private static String label(Block provider) {

@@ -2,11 +2,11 @@ package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.cli.host.LocalPaths;
+import dev.holdpoint.core.scan.Constants;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.RemoteStateAddress;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
-import dev.holdpoint.core.scan.hcl.Expr;
 import dev.holdpoint.core.scan.terragrunt.UnitValue;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +18,7 @@ final class StateNeeds {
     static final String TFE_OUTPUTS = "tfe_outputs";
 
     /** Stands for a computed setting. A shell variable in an argument of Atlantis has it too. */
-    private static final String UNKNOWN = "$";
+    private static final String UNKNOWN = RemoteStateAddress.UNKNOWN;
 
     private StateNeeds() {}
 
@@ -53,7 +53,7 @@ final class StateNeeds {
         Optional<Block> backend = Blocks.backend(modules.root());
         String type = backend.map(block -> block.type().equals("cloud") ? "cloud" : block.label(0))
                 .orElse("local");
-        StaticValues values = values(draft, modules, modules.root());
+        Constants.Scope values = modules.constants().apply(workspace(draft)).getFirst();
         Map<String, String> settings = new HashMap<>();
         backend.ifPresent(block -> {
             read(block.body(), "", values, settings);
@@ -91,7 +91,7 @@ final class StateNeeds {
     /** @param backend of the unit's {@code remote_state}: an address, or only a type */
     static void ofUnit(StackDraft draft, String backend, UnitValue config) {
         draft.backendType = backend.split(" ", 2)[0];
-        read(config, "", draft.backendSettings);
+        draft.backendSettings.putAll(RemoteStateAddress.settings(config));
         draft.stateAddress = Optional.of(backend).filter(address -> address.contains(" "));
         toImport(draft, backend);
     }
@@ -108,16 +108,14 @@ final class StateNeeds {
 
     /** Finds the addresses of the states that the stack reads. */
     static void remoteStates(StackDraft draft, LoadedModules modules) {
-        for (Body module : modules.byFolder().values()) {
-            StaticValues values = values(draft, modules, module);
-            for (Block data : module.blocks("data")) {
+        for (Constants.Scope module : modules.constants().apply(workspace(draft))) {
+            for (Block data : module.body().blocks("data")) {
                 if (data.label(0).equals("terraform_remote_state")
                         || data.label(0).equals(TFE_OUTPUTS)) {
-                    values.instances(
-                                    data,
-                                    () -> data.label(0).equals(TFE_OUTPUTS)
-                                            ? tfeOutputs(data, values)
-                                            : remoteState(draft, data, values))
+                    module.instances(data).stream()
+                            .map(values -> data.label(0).equals(TFE_OUTPUTS)
+                                    ? tfeOutputs(data, values)
+                                    : remoteState(draft, data, values))
                             .forEach(address ->
                                     draft.remoteStates.add(address.orElse(data.label(0) + "." + data.label(1))));
                 }
@@ -125,68 +123,38 @@ final class StateNeeds {
         }
     }
 
-    private static Optional<String> tfeOutputs(Block data, StaticValues values) {
-        return Blocks.value(data, "organization")
-                .flatMap(values::text)
-                .flatMap(organization -> Blocks.value(data, "workspace")
-                        .flatMap(values::text)
+    private static Optional<String> tfeOutputs(Block data, Constants.Scope values) {
+        return values.argument(data, "organization")
+                .string()
+                .flatMap(organization -> values.argument(data, "workspace")
+                        .string()
                         .map(workspace -> TFE_OUTPUTS + " " + organization + "/" + workspace));
     }
 
-    private static Optional<String> remoteState(StackDraft draft, Block data, StaticValues values) {
-        Map<String, Expr> written = new HashMap<>(
-                Blocks.value(data, "config").flatMap(values::members).orElse(Map.of()));
-        Optional.ofNullable(written.get("workspaces"))
-                .flatMap(values::members)
-                .ifPresent(nested -> nested.forEach((name, value) -> written.put("workspaces." + name, value)));
-        Map<String, String> settings = new HashMap<>();
-        written.forEach((name, value) -> settings.put(name, values.text(value).orElse(UNKNOWN)));
-        String workspace = Blocks.value(data, "workspace")
-                .map(value -> values.text(value).orElse(UNKNOWN))
-                .orElse("default");
-        return Blocks.value(data, "backend")
-                .flatMap(values::text)
-                .filter(type -> !written.isEmpty())
-                .flatMap(type -> address(draft, type, settings, workspace));
-    }
-
-    private static StaticValues values(StackDraft draft, LoadedModules modules, Body module) {
-        return new StaticValues(module, module.equals(modules.root()) ? modules.values() : Map.of(), workspace(draft));
+    private static Optional<String> remoteState(StackDraft draft, Block data, Constants.Scope values) {
+        Map<String, String> settings = RemoteStateAddress.settings(values.argument(data, "config"));
+        UnitValue workspace = values.argument(data, "workspace");
+        return values.argument(data, "backend")
+                .string()
+                .filter(type -> !settings.isEmpty())
+                .flatMap(type -> address(
+                        draft,
+                        type,
+                        settings,
+                        workspace.isAbsent() ? "default" : workspace.string().orElse(UNKNOWN)));
     }
 
     private static String workspace(StackDraft draft) {
         return Objects.requireNonNullElse(draft.spec.workspace, "default");
     }
 
-    private static void read(Body body, String prefix, StaticValues values, Map<String, String> into) {
+    private static void read(Body body, String prefix, Constants.Scope values, Map<String, String> into) {
+        Map<String, UnitValue> arguments = new HashMap<>();
         body.attributes()
-                .forEach(setting -> values.members(setting.value())
-                        .ifPresentOrElse(
-                                members -> members.forEach((name, value) ->
-                                        read(value, prefix + setting.name() + "." + name, values, into)),
-                                () -> read(setting.value(), prefix + setting.name(), values, into)));
-    }
-
-    private static void read(Expr value, String name, StaticValues values, Map<String, String> into) {
-        if (!values.isNull(value)) {
-            into.put(
-                    name,
-                    value instanceof Expr.Scalar scalar
-                            ? scalar.text()
-                            : values.text(value).orElse(UNKNOWN));
-        }
-    }
-
-    private static void read(UnitValue config, String prefix, Map<String, String> into) {
-        if (config instanceof UnitValue.Obj object) {
-            object.members().forEach((name, value) -> {
-                if (value instanceof UnitValue.Obj) {
-                    read(value, prefix + name + ".", into);
-                } else if (!value.isAbsent()) {
-                    into.put(prefix + name, value.printed().orElse(UNKNOWN));
-                }
-            });
-        }
+                .forEach(it -> arguments.put(
+                        prefix + it.name(),
+                        it.value().literal().map(UnitValue::of).orElseGet(() -> values.of(it.value()))));
+        into.putAll(RemoteStateAddress.settings(new UnitValue.Obj(arguments, false)));
     }
 
     private static Optional<String> address(

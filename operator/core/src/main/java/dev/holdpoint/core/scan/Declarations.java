@@ -1,6 +1,5 @@
 package dev.holdpoint.core.scan;
 
-import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Expr;
 import java.util.ArrayList;
@@ -23,7 +22,7 @@ final class Declarations {
     private final ProviderBindings providers;
     private final Map<String, ModuleCall> calls = new HashMap<>();
     private final Map<String, Map<String, Block>> blocks = new HashMap<>();
-    private final Map<String, Map<String, Expr>> locals = new HashMap<>();
+
     private final List<Relocation> relocations = new ArrayList<>();
 
     Declarations(LoadedTree tree) {
@@ -100,12 +99,7 @@ final class Declarations {
     }
 
     Optional<Expr> local(ModuleCall module, String name) {
-        return Optional.ofNullable(locals.computeIfAbsent(
-                        module.folder(),
-                        folder -> module.body().blocks("locals").stream()
-                                .flatMap(block -> block.body().attributes().stream())
-                                .collect(Collectors.toMap(Attribute::name, Attribute::value, (first, second) -> first)))
-                .get(name));
+        return tree.definitions().local(module, name).map(Definitions.Definition::value);
     }
 
     /** Whether this configuration has a resource of another one, and sets this argument or nested block in it. */

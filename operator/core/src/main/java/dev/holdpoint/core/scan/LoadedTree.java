@@ -43,6 +43,7 @@ final class LoadedTree {
     private final Set<String> computedInputs = new HashSet<>();
 
     private final Set<String> settable = new TreeSet<>();
+    private final Definitions definitions = new Definitions(this);
     private boolean whole = true;
     private Optional<Sha256> everything = Optional.empty();
 
@@ -89,6 +90,10 @@ final class LoadedTree {
                             false));
             computedInputs.add(name);
         });
+    }
+
+    Definitions definitions() {
+        return definitions;
     }
 
     /** Empty unless the stack is a Terragrunt unit. */

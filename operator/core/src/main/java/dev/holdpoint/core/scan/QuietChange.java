@@ -3,7 +3,7 @@ package dev.holdpoint.core.scan;
 /** An effect of a configuration edit that no plan shows. */
 public sealed interface QuietChange {
     /**
-     * {@code lifecycle { prevent_destroy = true }} is gone, alone or with the whole thing.
+     * A {@code prevent_destroy} that may have been true is removed, alone or with its resource, or may now be false.
      *
      * @param address as it stands in the configuration, without instance keys
      */

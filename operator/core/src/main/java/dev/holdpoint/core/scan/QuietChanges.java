@@ -1,6 +1,7 @@
 package dev.holdpoint.core.scan;
 
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.scan.DestroyProtections.Protection;
 import dev.holdpoint.core.scan.ProviderBindings.Binding;
 import dev.holdpoint.core.scan.WrittenValues.Written;
 import dev.holdpoint.core.scan.hcl.Block;
@@ -21,6 +22,7 @@ public final class QuietChanges {
     private final SortedMap<String, Declared> data = new TreeMap<>();
     private final Moves moves;
     private final WrittenValues values;
+    private final DestroyProtections protections;
     private final ProviderBindings providers;
     private final LoadedTree tree;
 
@@ -32,6 +34,7 @@ public final class QuietChanges {
         values = new WrittenValues(tree);
         providers = new ProviderBindings(values);
         moves = new Moves(tree.calls());
+        protections = new DestroyProtections(tree);
         for (ModuleCall module : tree.calls()) {
             collect("resource", module, resources);
             collect("data", module, data);
@@ -60,13 +63,13 @@ public final class QuietChanges {
             // A block may say that some instance moved which nobody has: what stands here is still this.
             String there = now.resources.containsKey(address) ? address : moved;
             Optional<Declared> is = Optional.ofNullable(now.resources.get(there));
-            if (old.isProtected(was)) {
-                if (is.filter(now::isProtected).isEmpty()) {
-                    found.add(new QuietChange.Unprotected(there));
-                } else if (now.resources.containsKey(moved) && !now.isProtected(now.resources.get(moved))) {
-                    // Some of its instances may stand there from now on.
-                    found.add(new QuietChange.Unprotected(moved));
-                }
+            Protection protection = old.protection(was);
+            if (!protection.isKeptBy(is.map(now::protection).orElse(Protection.NONE))) {
+                found.add(new QuietChange.Unprotected(there));
+            } else if (now.resources.containsKey(moved)
+                    && !protection.isKeptBy(now.protection(now.resources.get(moved)))) {
+                // Some of its instances may be at that address from now on.
+                found.add(new QuietChange.Unprotected(moved));
             }
             Binding through = old.providers.of(was.resource(), was.module());
             Optional<Binding> instead = is.map(declared -> now.providers.of(declared.resource(), declared.module()))
@@ -124,10 +127,7 @@ public final class QuietChanges {
         }
     }
 
-    private boolean isProtected(Declared declared) {
-        return declared.resource().body().blocks("lifecycle").stream()
-                .flatMap(lifecycle -> lifecycle.body().attribute("prevent_destroy").stream())
-                .map(one -> values.of(one.value(), declared.module()))
-                .anyMatch(value -> value.settled() && value.text().equals("true"));
+    private Protection protection(Declared declared) {
+        return protections.of(declared.resource(), declared.module());
     }
 }

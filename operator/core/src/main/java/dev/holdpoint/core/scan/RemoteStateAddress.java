@@ -1,5 +1,7 @@
 package dev.holdpoint.core.scan;
 
+import dev.holdpoint.core.scan.terragrunt.UnitValue;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +13,9 @@ import java.util.stream.Stream;
  * {@code env:/prod/KEY}.
  */
 public final class RemoteStateAddress {
+    /** Stands for a setting that is computed, or is no string. */
+    public static final String UNKNOWN = "$";
+
     private static final String DEFAULT = "default";
 
     /**
@@ -52,6 +57,21 @@ public final class RemoteStateAddress {
             case "local" -> address.local();
             default -> Optional.empty();
         };
+    }
+
+    /** The settings in a backend's configuration, as {@link #of} takes them. */
+    public static Map<String, String> settings(UnitValue config) {
+        Map<String, String> all = new HashMap<>();
+        if (config instanceof UnitValue.Obj object) {
+            object.members().forEach((name, value) -> {
+                if (value instanceof UnitValue.Obj) {
+                    settings(value).forEach((nested, text) -> all.put(name + "." + nested, text));
+                } else if (value != UnitValue.Special.NULL) {
+                    all.put(name, value.printed().orElse(UNKNOWN));
+                }
+            });
+        }
+        return all;
     }
 
     private Optional<String> s3() {

@@ -176,6 +176,13 @@ final class SymbolicEvaluator {
         throw new Undecidable("the address " + Place.quoted(address) + " cannot be parsed");
     }
 
+    SymbolicValue of(Definitions.Definition definition) {
+        ModuleCall module = definition.module();
+        return of(
+                definition.value(),
+                definition.call().map(call -> inside(call, module)).orElseGet(() -> Scope.of(module)));
+    }
+
     SymbolicValue of(Expr expr, Scope scope) {
         return guarded(() -> switch (expr) {
             case Expr.Scalar scalar -> opaque("scalar " + scalar.text());

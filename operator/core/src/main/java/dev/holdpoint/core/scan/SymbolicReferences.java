@@ -93,8 +93,10 @@ final class SymbolicReferences {
             case "local" ->
                 once(
                         module.path() + "local." + name,
-                        () -> declared.local(module, name)
-                                .map(value -> evaluator.of(value, Scope.of(module)))
+                        () -> declared.tree()
+                                .definitions()
+                                .local(module, name)
+                                .map(evaluator::of)
                                 .orElseGet(() -> opaque("local." + name)));
             case "module" ->
                 declared.tree()
@@ -147,7 +149,6 @@ final class SymbolicReferences {
         Set<String> converting =
                 body.attribute("nullable").isPresent() ? Set.of("type", "nullable", "default") : Set.of("type");
         return given(name, module)
-                .or(() -> body.attribute("default").map(it -> evaluator.of(it.value(), Scope.of(module))))
                 .orElseGet(() -> opaque("unset"))
                 .through(arguments(body, converting, module).digest() + sensitivity(declaration.get(), module));
     }
@@ -168,14 +169,10 @@ final class SymbolicReferences {
     }
 
     private Optional<SymbolicValue> given(String name, ModuleCall module) {
-        if (module.caller().isPresent()) {
-            Scope call = evaluator.inside(
-                    module.call().orElseThrow(), module.caller().get());
-            return module.argument(name).map(value -> evaluator.of(value, call));
-        }
-        return declared.tree().variables().secrets().contains(name)
+        return module.caller().isEmpty()
+                        && declared.tree().variables().secrets().contains(name)
                 ? Optional.of(SymbolicValue.secret(name))
-                : declared.tree().given(name).map(value -> evaluator.of(value, Scope.of(module)));
+                : declared.tree().definitions().variable(module, name).map(evaluator::of);
     }
 
     /** Some arguments of a block that are outside the scope of {@code each} and {@code count}. */
@@ -206,9 +203,10 @@ final class SymbolicReferences {
     private SymbolicValue output(ModuleCall called, String name) {
         return once(
                 called.path() + "output." + name,
-                () -> declared.block(called, "output." + name)
-                        .flatMap(output -> output.body().attribute("value"))
-                        .map(value -> evaluator.of(value.value(), Scope.of(called)))
+                () -> declared.tree()
+                        .definitions()
+                        .output(called, name)
+                        .map(evaluator::of)
                         .orElseGet(() -> opaque("output." + name)));
     }
 

@@ -173,27 +173,21 @@ final class WrittenValues {
     private Written follow(List<String> names, ModuleCall in) {
         String name = names.get(1);
         List<String> below = names.subList(2, names.size());
-        Function<Expr, Written> here = value -> member(value, in, below);
+        Definitions definitions = tree.definitions();
+        Function<Definitions.Definition, Written> select = it -> member(it.value(), it.module(), below);
         Optional<Written> found = switch (names.getFirst()) {
-            case "local" ->
-                in.body().blocks("locals").stream()
-                        .flatMap(locals -> locals.body().attribute(name).stream())
-                        .findFirst()
-                        .map(one -> here.apply(one.value()));
+            case "local" -> definitions.local(in, name).map(select);
             case "var" ->
                 (in.caller().isEmpty()
-                                ? tree.variable(name).map(here)
-                                : in.argument(name)
-                                        .map(value -> member(value, in.caller().get(), below))
-                                        .or(() -> in.written("variable", name, "default")
-                                                .map(here)))
+                                ? tree.variable(name).map(value -> member(value, in, below))
+                                : definitions.variable(in, name).map(select))
                         .map(value -> value.settled() ? value : typed(value, name, in));
             case "module" ->
                 below.isEmpty()
                         ? tree.called(in, name).map(this::outputs)
                         : tree.called(in, name)
-                                .flatMap(called -> called.written("output", below.getFirst(), "value")
-                                        .map(value -> member(value, called, below.subList(1, below.size()))));
+                                .flatMap(called -> definitions.output(called, below.getFirst()))
+                                .map(it -> member(it.value(), it.module(), below.subList(1, below.size())));
             case "data" -> below.isEmpty() ? Optional.empty() : data(name, below.getFirst(), in);
             case "terraform" ->
                 name.equals("workspace")

@@ -3,7 +3,7 @@ package dev.holdpoint.core.scan.hcl;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Expressions. Operators are recognised but not ranked: no rule asks which of them binds tighter. */
+/** Expressions. Operators are recognised but not ranked: the evaluator applies their precedence. */
 final class ExprReader {
     private static final List<String> OPERATORS =
             List.of("||", "&&", "==", "!=", "<=", ">=", "<", ">", "+", "-", "*", "/", "%");

@@ -5,10 +5,7 @@ import static dev.holdpoint.core.scan.terragrunt.UnitValue.Special.NULL;
 import static dev.holdpoint.core.scan.terragrunt.UnitValue.Special.UNKNOWN;
 
 import dev.holdpoint.core.scan.hcl.Expr;
-import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Evaluates the expressions of a module. A value that an unknown value produces or selects is unknown. Types are not
+ * Evaluates a module for redaction. A value that an unknown value produces or selects is unknown. Types are not
  * converted, so callers must compare a result with the engine's before they rely on it.
  */
 public final class PureExpressions {
@@ -86,7 +83,7 @@ public final class PureExpressions {
         @Override
         public Optional<UnitValue> own(Expr expr, Map<String, UnitValue> bound) {
             if (expr instanceof Expr.For loop) {
-                return Optional.of(loop(loop, bound));
+                return Optional.of(evaluator.loop(loop, bound));
             }
             if (!(expr instanceof Expr.Compound(int line, String how, List<Expr> inside))) {
                 return Optional.empty();
@@ -137,47 +134,6 @@ public final class PureExpressions {
                 return reference(path);
             }
             return below(evaluator.of(start, bound), path, 0);
-        }
-
-        private UnitValue loop(Expr.For loop, Map<String, UnitValue> bound) {
-            Optional<Map<UnitValue, UnitValue>> elements =
-                    elements(evaluator.of(loop.inside().getFirst(), bound));
-            if (elements.isEmpty() || loop.form().endsWith("...")) {
-                return UNKNOWN;
-            }
-            boolean list = loop.form().equals("[]");
-            int result = list ? 1 : 2;
-            Map<String, UnitValue> made = new LinkedHashMap<>();
-            Map<String, UnitValue> inside = new HashMap<>(bound);
-            for (Map.Entry<UnitValue, UnitValue> element : elements.get().entrySet()) {
-                inside.put(loop.names().getFirst(), element.getKey());
-                inside.put(loop.names().getLast(), element.getValue());
-                UnitValue condition = loop.inside().size() > result + 1
-                        ? evaluator.of(loop.inside().getLast(), inside)
-                        : new UnitValue.Bool(true);
-                if (condition.equals(new UnitValue.Bool(false))) {
-                    continue;
-                }
-                Optional<String> key =
-                        (list ? element.getKey() : evaluator.of(loop.inside().get(1), inside)).printed();
-                if (key.isEmpty() || !(condition instanceof UnitValue.Bool)) {
-                    return UNKNOWN;
-                }
-                made.put(key.get(), evaluator.of(loop.inside().get(result), inside));
-            }
-            return list ? new UnitValue.Seq(List.copyOf(made.values())) : new UnitValue.Obj(made, false);
-        }
-
-        private static Optional<Map<UnitValue, UnitValue>> elements(UnitValue collection) {
-            Map<UnitValue, UnitValue> all = new LinkedHashMap<>();
-            if (collection instanceof UnitValue.Seq(var items)) {
-                items.forEach(item -> all.put(new UnitValue.Num(BigDecimal.valueOf(all.size())), item));
-            } else if (collection instanceof UnitValue.Obj(var members, boolean open) && !open) {
-                members.forEach((key, member) -> all.put(UnitValue.of(key), member));
-            } else {
-                return Optional.empty();
-            }
-            return Optional.of(all);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.holdpoint.core.scan.hcl.Expr;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,6 +91,34 @@ final class UnitEvaluator {
         };
     }
 
+    /** For {@link Meaning#own} where calls have no effects: the body of an empty loop is not visited. */
+    UnitValue loop(Expr.For loop, Map<String, UnitValue> bound) {
+        Optional<Map<UnitValue, UnitValue>> elements =
+                of(loop.inside().getFirst(), bound).elements();
+        if (elements.isEmpty() || loop.form().endsWith("...")) {
+            return UNKNOWN;
+        }
+        boolean list = loop.form().equals("[]");
+        int result = list ? 1 : 2;
+        Map<String, UnitValue> made = new LinkedHashMap<>();
+        Map<String, UnitValue> inside = new HashMap<>(bound);
+        for (Map.Entry<UnitValue, UnitValue> element : elements.get().entrySet()) {
+            inside.put(loop.names().getFirst(), element.getKey());
+            inside.put(loop.names().getLast(), element.getValue());
+            UnitValue condition =
+                    loop.inside().size() > result + 1 ? of(loop.inside().getLast(), inside) : new UnitValue.Bool(true);
+            if (condition.equals(new UnitValue.Bool(false))) {
+                continue;
+            }
+            Optional<String> key = (list ? element.getKey() : of(loop.inside().get(1), inside)).printed();
+            if (key.isEmpty() || !(condition instanceof UnitValue.Bool)) {
+                return UNKNOWN;
+            }
+            made.put(key.get(), of(loop.inside().get(result), inside));
+        }
+        return list ? new UnitValue.Seq(List.copyOf(made.values())) : new UnitValue.Obj(made, false);
+    }
+
     private UnitValue reference(List<String> names, Map<String, UnitValue> bound) {
         return bound.containsKey(names.getFirst())
                 ? below(bound.get(names.getFirst()), names, 1)
@@ -128,6 +157,9 @@ final class UnitEvaluator {
     private static UnitValue compound(String how, List<UnitValue> parts) {
         UnitValue first = parts.getFirst();
         UnitValue last = parts.getLast();
+        if (parts.size() > 1 && !how.equals("[]") && !how.equals("?:")) {
+            return Operators.chain(List.of(how.split(" ")), parts);
+        }
         return switch (how) {
             case "()" -> first;
             case "[]" -> index(first, last);
@@ -136,21 +168,19 @@ final class UnitEvaluator {
                         ? choice(parts.get(truth ? 1 : 2), parts.get(truth ? 2 : 1))
                         : UNKNOWN;
             case "-" ->
-                parts.size() == 1 && first instanceof UnitValue.Num(var number)
+                first instanceof UnitValue.Num(var number) && number.signum() != 0
                         ? new UnitValue.Num(number.negate())
                         : UNKNOWN;
             case "!" -> first instanceof UnitValue.Bool(boolean truth) ? new UnitValue.Bool(!truth) : UNKNOWN;
-            case "==", "!=" ->
-                parts.stream().allMatch(it -> it.isKnown() && it.printed().isPresent())
-                        ? new UnitValue.Bool(first.equals(last) == how.equals("=="))
-                        : UNKNOWN;
+
             default -> how.matches("\\.[A-Za-z_].*") ? first.get(how.substring(1)) : UNKNOWN;
         };
     }
 
     /** HCL converts both branches to one type, which may alter the one that is taken. */
     private static UnitValue choice(UnitValue taken, UnitValue other) {
-        boolean kept = taken instanceof UnitValue.Str
+        boolean kept = taken == NULL
+                || taken instanceof UnitValue.Str
                 || (taken.printed().isPresent() && taken.getClass().equals(other.getClass()));
         return kept ? taken : UNKNOWN;
     }

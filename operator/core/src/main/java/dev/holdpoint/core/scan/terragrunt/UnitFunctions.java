@@ -93,6 +93,8 @@ final class UnitFunctions {
                 path && slash > 0 && !(text + "/").matches("(.*/)?\\.\\.?/.*")
                         ? UnitValue.of(text.substring(0, slash))
                         : UNKNOWN;
+            case "startswith/2" -> text.contains(UnitValue.ROOT) ? UNKNOWN : new UnitValue.Bool(text.startsWith(last));
+            case "endswith/2" -> text.contains(UnitValue.ROOT) ? UNKNOWN : new UnitValue.Bool(text.endsWith(last));
             case "trimprefix/2" -> UnitValue.of(text.startsWith(last) ? text.substring(last.length()) : text);
             case "trimsuffix/2" ->
                 UnitValue.of(text.endsWith(last) ? text.substring(0, text.length() - last.length()) : text);

@@ -4,13 +4,14 @@ import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The value of an expression in a Terragrunt file, as far as it can be known without running anything. */
+/** The value of an expression, as far as it can be known without running anything. */
 public sealed interface UnitValue {
 
     /** Stands for the repository's absolute path, which only a run knows. */
@@ -36,6 +37,13 @@ public sealed interface UnitValue {
         }
     }
 
+    /** The result of {@code toset}. It can only be iterated, so it does not count as known. */
+    record StringSet(List<String> items) implements UnitValue {
+        public StringSet {
+            items = items.stream().distinct().sorted().toList();
+        }
+    }
+
     /** @param open whether it may have further members */
     record Obj(Map<String, UnitValue> members, boolean open) implements UnitValue {
         public Obj {
@@ -53,6 +61,10 @@ public sealed interface UnitValue {
 
     static UnitValue of(String text) {
         return new Str(text);
+    }
+
+    static UnitValue of(long number) {
+        return new Num(BigDecimal.valueOf(number));
     }
 
     static UnitValue of(Collection<String> texts) {
@@ -95,10 +107,26 @@ public sealed interface UnitValue {
                 : this instanceof Obj object ? object.members().values() : List.of();
     }
 
+    /** The keys and values that a loop visits, in order; empty unless this is a collection with known keys. */
+    default Optional<Map<UnitValue, UnitValue>> elements() {
+        Map<UnitValue, UnitValue> all = new LinkedHashMap<>();
+        switch (this) {
+            case Seq(var items) -> items.forEach(item -> all.put(of(all.size()), item));
+            case StringSet(var items) -> items.forEach(item -> all.put(of(item), of(item)));
+            case Obj(var members, boolean open)
+            when !open -> members.forEach((key, member) -> all.put(of(key), member));
+            case UnitValue other -> {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(all);
+    }
+
     /** Whether every part is known, and none depends on where a run keeps the repository. */
     default boolean isKnown() {
         return switch (this) {
             case Special special -> special == Special.NULL;
+            case StringSet set -> false;
             case Str(String text) -> !text.contains(ROOT.substring(1));
             case UnitValue other ->
                 !(other instanceof Obj object && object.open())
@@ -118,6 +146,7 @@ public sealed interface UnitValue {
                         .map(member -> quoted(member.getKey()) + ":"
                                 + member.getValue().hcl())
                         .collect(Collectors.joining(",", "{", "}"));
+            case StringSet(var items) -> of(items).hcl();
             case Special special -> "null";
         };
     }
