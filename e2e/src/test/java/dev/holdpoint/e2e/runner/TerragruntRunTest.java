@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.ModuleDownloads;
 import dev.holdpoint.api.StackSecrets;
+import dev.holdpoint.api.UnitVariable;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.change.TreeEntry;
@@ -136,6 +137,22 @@ final class TerragruntRunTest {
     }
 
     @Test
+    void a_signed_variable_chooses_the_source_and_reaches_terragrunt() throws Exception {
+        UnitVariable kind = new UnitVariable();
+        kind.name = "KIND";
+        kind.value = "app";
+        stack.spec.terragrunt.env = List.of(kind);
+        stack.file(UNIT, """
+                terraform { source = "../../modules//${get_env("KIND")}" }
+                inputs = { value = [get_env("KIND", "other"), title(get_env("KIND"))] }
+                """);
+
+        stack.apply(accepted());
+
+        assertThat(applied()).isEqualTo("[\"app\",\"App\"]");
+    }
+
+    @Test
     void a_remote_source_is_the_root_module_and_keeps_its_addresses() throws Exception {
         stack.spec.moduleDownloads = new ModuleDownloads();
         stack.downloads = request -> Optional.of(ModulePackage.of(
@@ -259,7 +276,7 @@ final class TerragruntRunTest {
     @Test
     void a_search_in_parent_folders_does_not_leave_the_repository() throws Exception {
         Files.writeString(folder.resolve("outside.txt"), "private");
-        stack.file(UNIT, SOURCE + "inputs = { value = file(find_in_parent_folders(\"outside.txt\")) }");
+        stack.file(UNIT, SOURCE + "inputs = { value = try(file(find_in_parent_folders(\"outside.txt\")), 0) }");
         assertThat(rejection()).contains("would find \"outside.txt\" outside the repository");
     }
 

@@ -17,7 +17,7 @@ public final class WrongField {
                 where + path(unknown) + ": unknown field; known are " + unknown.getKnownPropertyIds();
             case InvalidFormatException wrong ->
                 where + path(wrong) + ": expected " + expected(wrong.getTargetType()) + ", found '" + wrong.getValue()
-                        + "'";
+                        + "'" + (wrong.getTargetType() == String.class ? "; put the value in quotes" : "");
             case JsonMappingException other -> where + path(other) + ": " + firstLine(other);
             case JsonProcessingException other -> where + ": " + firstLine(other);
         };

@@ -132,7 +132,7 @@ class SettingsFileTest {
                     approvals: 2          | approvals: "2"        | spec.tiers[0].approvals
                     approvals: 2          | approvals: 2.5        | spec.tiers[0].approvals
                     stack: shop-prod      | stack: 7              | document 2, spec.stack
-                    stack: shop-prod      | stack: true           | document 2, spec.stack
+                    stack: shop-prod      | stack: true           | document 2, spec.stack: expected String, found 'true'; put the value in quotes
                     kind: ChangePolicy    | kind: ConfigMap       | 'ConfigMap' is no kind of settings
                     v1alpha1              | v1                    | apiVersion is holdpoint.dev/v1alpha1
                     metadata: {name: db}  | metadata: {}          | document 2: metadata.name is missing

@@ -62,6 +62,7 @@ final class TerragruntRun {
         this.unit = UnitManifest.read(name -> read(folder.resolve(name)));
         this.environment = new HashMap<>(environment);
         this.environment.keySet().removeIf(name -> name.matches("TF_(HTTP_.*|DATA_DIR)|TG_.*|TERRAGRUNT_.*"));
+        unit.ifPresent(it -> it.rendering().environment().forEach(this.environment::putIfAbsent));
         this.waiter = waiter;
     }
 
@@ -190,6 +191,14 @@ final class TerragruntRun {
                 throw new TerragruntFailure(
                         "The environment variable \"" + name + "\" is set in this run",
                         "The scan used the default of get_env to find the unit's files, so nothing was planned. Write the value in the unit, or remove the variable from the stack.");
+            }
+        }
+        for (Map.Entry<String, String> signed :
+                manifest.rendering().environment().entrySet()) {
+            if (!signed.getValue().equals(environment.get(signed.getKey()))) {
+                throw new TerragruntFailure(
+                        "The environment variable \"" + signed.getKey() + "\" has two values in this run",
+                        "The scan used the one in `terragrunt.env`, so nothing was planned. Remove it there, or from the stack's `cloud` or `secrets`.");
             }
         }
         TerragruntFolder copy = new TerragruntFolder(paths);

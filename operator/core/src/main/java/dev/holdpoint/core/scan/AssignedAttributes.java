@@ -53,7 +53,28 @@ final class AssignedAttributes {
                     + "|(public|private)_ip_address|bootstrap_brokers.*|certificate_authority|identity|master_auth"
                     + "|kube(_admin)?_config|(master_)?(username|password)|administrator_(login|password)|(db|database)_name");
 
+    private static final Pattern ADDRESS = Pattern.compile(
+            "(.*_)?(endpoints?|address|host|hostname|fqdn|dns_name|url|uri|port)|instances|cache_nodes");
+
+    /** Arguments that resize, upgrade or label a resource. */
+    private static final Pattern SIZE = Pattern.compile(
+            "(.*_)?(instance_(type|class|count)|node_(type|count)|machine_type|size(_gb)?|capacity|engine_version|maintenance_window)"
+                    + "|allocated_storage|sku(_name)?|tier|tags|labels|description");
+
     private AssignedAttributes() {}
+
+    /** For the address of any other resource of these clouds: all arguments except its size. */
+    static Optional<SymbolicValue> withoutSize(
+            String source, Block resource, String attribute, SymbolicValue configured) {
+        if (!TYPES.containsKey(source)
+                || !ADDRESS.matcher(attribute).matches()
+                || resource.body().attributes().stream().anyMatch(it -> FileReads.reads(resource, it))) {
+            return Optional.empty();
+        }
+        Map<String, SymbolicValue> deciding = new HashMap<>(configured.members());
+        deciding.keySet().removeIf(SIZE.asMatchPredicate());
+        return Optional.of(SymbolicValue.object(deciding));
+    }
 
     /** The arguments that decide an attribute; empty if any argument may. */
     static Optional<SymbolicValue> arguments(

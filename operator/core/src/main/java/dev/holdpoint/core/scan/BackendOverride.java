@@ -1,8 +1,8 @@
 package dev.holdpoint.core.scan;
 
 /**
- * The file by which a run replaces whatever backend a configuration names. No tree may hold an override file of any
- * name, so ours is the only one.
+ * The file by which a run replaces whatever backend a configuration names. No override file of a tree may have a
+ * backend, so ours decides.
  */
 public final class BackendOverride {
     /** Its name without ending. */

@@ -64,9 +64,32 @@ final class BlockCapabilities implements CapabilitySource {
             boolean defaults = module.caller().isEmpty()
                     && settings.body().attributes().isEmpty()
                     && settings.body().blocks().isEmpty();
-            SymbolicValue value =
-                    defaults ? DEFAULTS : flow.whole(settings, module).through(source);
-            add(PROVIDER, "the provider block", ProviderSettings.readsFiles(block) ? flow.files(value) : value);
+            SymbolicValue value = defaults
+                    ? DEFAULTS
+                    : flow.whole(withoutAlias(settings), module).through(source);
+            Capability provider = flow.capability(
+                    PROVIDER,
+                    "the provider block",
+                    block,
+                    module,
+                    block.line(),
+                    ProviderSettings.readsFiles(block) ? flow.files(value) : value);
+            // Any other new block takes over resources that had another configuration.
+            found.add(flow.isNew(module) || hasAlias(block) ? provider.repeatable() : provider);
+        }
+
+        private static boolean hasAlias(Block provider) {
+            return !SharedModules.literal(provider, "alias").isEmpty();
+        }
+
+        private static Block withoutAlias(Block provider) {
+            return hasAlias(provider)
+                    ? new Block(
+                            provider.type(),
+                            provider.labels(),
+                            provider.body().without(Set.of("alias")),
+                            provider.line())
+                    : provider;
         }
 
         private void object() {
@@ -78,7 +101,9 @@ final class BlockCapabilities implements CapabilitySource {
                 add("capability-remote-state", "the remote state", withProvider());
             } else if (block.label(0).startsWith("helm_")) {
                 arguments("capability-network-read", "the chart download of", Set.of("repository", "chart"));
-            } else if (block.type().equals("data") && READERS.containsKey(block.label(0))) {
+            } else if (block.type().equals("data")
+                    && READERS.containsKey(block.label(0))
+                    && !flow.reads().rendersPlainTemplate(block, module)) {
                 arguments("capability-file-read", "the file read of", READERS.get(block.label(0)));
             }
         }

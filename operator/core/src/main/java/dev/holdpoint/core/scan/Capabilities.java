@@ -2,6 +2,7 @@ package dev.holdpoint.core.scan;
 
 import dev.holdpoint.core.change.Tree;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * Compares a configuration's capabilities with those of the baseline, which people have reviewed. A capability that the
- * baseline has with the same code and the same inputs may run. For any other, a person must allow the plan first.
+ * baseline has with the same code and the same inputs, or with the same constant values, may run.
+ * For any other, a person must allow the plan first.
  */
 public final class Capabilities {
 
@@ -54,18 +56,37 @@ public final class Capabilities {
         if (!loaded.isWhole() || loaded.calls().size() >= EngineSnapshot.MOST_MODULES) {
             throw new Undecidable("the configuration or its baseline cannot be read");
         }
+        if (loaded.calls().stream().anyMatch(call -> ConstantSources.hasComputed(call.body()))) {
+            throw new Undecidable("the source or version of a module is computed");
+        }
+        if (how.capabilities().oldOpenTofu() && loaded.files().stream().anyMatch(ShadowedFiles::isTofu)) {
+            throw new Undecidable("it has .tofu files, which OpenTofu reads only from 1.8 on");
+        }
         return new Declarations(loaded);
     }
 
+    /** Each of the two comparisons can prove that a capability is unchanged. */
     private static List<ScanFinding> compare(Optional<Declarations> before, Declarations after) {
-        List<Capability> old = before.map(it -> of(it, it)).orElse(List.of());
-        List<Capability> now = of(after, before.orElse(after));
+        List<ScanFinding> asWritten = compare(before, after, SymbolicReferences.Precision.RESOURCE);
+        return asWritten.isEmpty() || before.isEmpty()
+                ? asWritten
+                : asWritten.stream()
+                        .filter(new HashSet<>(compare(before, after, SymbolicReferences.Precision.VALUE))::contains)
+                        .toList();
+    }
+
+    private static List<ScanFinding> compare(
+            Optional<Declarations> before, Declarations after, SymbolicReferences.Precision precision) {
+        List<Capability> old =
+                before.map(it -> of(new DataFlow(it, it, precision))).orElse(List.of());
+        List<Capability> now = of(new DataFlow(after, before.orElse(after), precision));
+        Set<String> anywhere = old.stream().map(Capability::digest).collect(Collectors.toSet());
         Map<String, Set<String>> reviewed = digests(old);
         Map<String, Set<String>> kept = digests(now);
         List<ScanFinding> found = new ArrayList<>();
         for (Capability one : now) {
             if (!reviewed.containsKey(one.key())) {
-                if (hasEffect(one)) {
+                if (hasEffect(one) && !(one.mayRepeat() && anywhere.contains(one.digest()))) {
                     found.add(finding(one.rule(), one.place(), one.what() + " is new."));
                 }
             } else if (!reviewed.get(one.key()).contains(one.digest())) {
@@ -85,8 +106,7 @@ public final class Capabilities {
         return !one.digest().equals(BlockCapabilities.DEFAULTS.digest());
     }
 
-    private static List<Capability> of(Declarations declared, Declarations base) {
-        DataFlow flow = new DataFlow(declared, base);
+    private static List<Capability> of(DataFlow flow) {
         return SOURCES.stream().flatMap(source -> source.of(flow).stream()).toList();
     }
 

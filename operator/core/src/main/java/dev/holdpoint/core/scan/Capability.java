@@ -7,5 +7,15 @@ package dev.holdpoint.core.scan;
  * @param key the same in another version of the configuration; several capabilities may share one
  * @param digest changes with its code and with everything that flows into it
  * @param what the subject of a sentence, such as {@code the network read "data.http.office"}
+ * @param mayRepeat whether it may run under a new key if a reviewed capability has its digest
  */
-record Capability(String rule, String key, String digest, Place place, String what) {}
+record Capability(String rule, String key, String digest, Place place, String what, boolean mayRepeat) {
+
+    Capability(String rule, String key, String digest, Place place, String what) {
+        this(rule, key, digest, place, what, false);
+    }
+
+    Capability repeatable() {
+        return new Capability(rule, key, digest, place, what, true);
+    }
+}

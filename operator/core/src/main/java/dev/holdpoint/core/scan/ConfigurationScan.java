@@ -5,6 +5,7 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
+import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The static scan of a tree, before any code of it runs. It evaluates nothing. It reads the configuration files of
- * the root module and of the modules that it calls. Module sources must be literal, so the engine loads no others.
+ * The static scan of a tree, before any code of it runs. It reads the configuration files of
+ * the root module and of the modules that it calls. Module sources must be constant, so the engine loads no others.
  */
 public final class ConfigurationScan {
     /** The rules. */
@@ -26,6 +27,7 @@ public final class ConfigurationScan {
             new OverrideFiles(),
             new ShadowedFiles(),
             new KnownBlocks(),
+            new EscapeBlocks(),
             new EngineSettings(),
             new VariableSettings(),
             new ModuleSources(),
@@ -59,10 +61,16 @@ public final class ConfigurationScan {
         Deque<String> unread = new ArrayDeque<>(reached);
         while (!unread.isEmpty()) {
             String folder = unread.poll();
-            int known = sources.size();
+            List<ConfigurationFile> written = new ArrayList<>();
             folders.getOrDefault(folder, List.of())
-                    .forEach(path -> read(path, tree.files().get(path), json, sources, notes));
-            sources.subList(known, sources.size()).stream()
+                    .forEach(path -> read(path, tree.files().get(path), json, policy, written, notes));
+            // The root module of a Terragrunt unit is a copy, in which only literal sources are adjusted.
+            boolean copied = folder.equals(policy.root())
+                    && tree.files().keySet().stream().anyMatch(file -> UnitManifest.isStoredIn(file, folder));
+            List<ConfigurationFile> module =
+                    policy.capabilities().enabled() && !copied ? ConstantSources.resolve(written) : written;
+            sources.addAll(module);
+            module.stream()
                     .flatMap(source -> source.body().blocks("module").stream())
                     .flatMap(call -> policy.modules().folder(folder, call).stream())
                     .filter(reached::add)
@@ -73,7 +81,7 @@ public final class ConfigurationScan {
             if (listed.contains(path)
                     || (ConfigurationFile.folder(path).equals(policy.root())
                             && LoadedTree.isAutomatic(path.segments().getLast()))) {
-                read(path, content, json, sources, notes);
+                read(path, content, json, policy, sources, notes);
             }
         });
         Configuration all = new Configuration(tree.files(), sources, policy, reached);
@@ -105,6 +113,7 @@ public final class ConfigurationScan {
             RepoPath path,
             byte[] bytes,
             SensitiveLiterals.JsonForm json,
+            ScanPolicy policy,
             List<ConfigurationFile> sources,
             Notes notes) {
         boolean configuration = ConfigurationFile.ending(path).isPresent();
@@ -124,7 +133,7 @@ public final class ConfigurationScan {
                         "Save the file as UTF-8 without a byte order mark.");
             case SourceText.Plain(String text) -> {
                 HclReading reading = !path.text().endsWith(".json")
-                        ? HclReader.read(text)
+                        ? (policy.capabilities().enabled() ? HclReader.read(text) : HclReader.readAscii(text))
                         : configuration ? json.configuration(text) : json.variables(text);
                 understand(path, reading, notes)
                         .filter(body -> configuration)

@@ -15,19 +15,32 @@ import java.util.Optional;
 final class DataFlow {
 
     private final Declarations declared;
+    private final Declarations base;
+    private final ContainedReads reads;
     private final SymbolicReferences references;
     private final Map<String, SymbolicValue> repetitions = new HashMap<>();
     private final IdentityHashMap<Block, RepoPath> files = new IdentityHashMap<>();
     private Optional<SymbolicValue> archives = Optional.empty();
 
     /** @param base the configuration before the change */
-    DataFlow(Declarations declared, Declarations base) {
+    DataFlow(Declarations declared, Declarations base, SymbolicReferences.Precision precision) {
         this.declared = declared;
-        this.references = new SymbolicReferences(declared, base, SymbolicReferences.Precision.RESOURCE);
+        this.base = base;
+        this.reads = new ContainedReads(declared);
+        this.references = new SymbolicReferences(declared, base, precision);
+    }
+
+    /** Whether the configuration before the change lacks this module call. */
+    boolean isNew(ModuleCall module) {
+        return base.same(module).isEmpty();
     }
 
     Declarations declared() {
         return declared;
+    }
+
+    ContainedReads reads() {
+        return reads;
     }
 
     LoadedTree tree() {
@@ -42,7 +55,7 @@ final class DataFlow {
     SymbolicValue whole(Block block, ModuleCall module) {
         return opaque(
                 Declarations.address(block),
-                evaluator().block(block.type(), block.body(), scope(block, module)),
+                evaluator().block(block.type(), evaluator().body(block, module), scope(block, module)),
                 repetition(module));
     }
 

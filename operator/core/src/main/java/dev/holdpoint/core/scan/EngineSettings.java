@@ -42,7 +42,7 @@ final class EngineSettings implements ScanRule {
                         "scan-encryption-block",
                         place,
                         "an encryption block can start a program while the engine initialises.",
-                        "Remove the block; Holdpoint encrypts stored states and plans itself.");
+                        "Holdpoint cannot read an encrypted state. Save it decrypted with `tofu state pull`, remove the block, and import it with `holdpoint state import`. Holdpoint encrypts stored states and plans itself.");
             case "backend" ->
                 notes.record(
                         "scan-backend",

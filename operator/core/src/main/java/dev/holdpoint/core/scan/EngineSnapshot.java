@@ -1,11 +1,12 @@
 package dev.holdpoint.core.scan;
 
+import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -30,11 +32,13 @@ public final class EngineSnapshot {
     private final SortedMap<String, SortedMap<String, byte[]>> folders = new TreeMap<>();
     private final SensitiveLiterals.JsonForm json;
     private final SharedModules modules;
+    private final boolean capabilities;
     private final Map<String, Map<String, String>> calls = new HashMap<>();
 
     private EngineSnapshot(Tree tree, Loading how) {
         this.json = how.json();
         this.modules = how.modules();
+        this.capabilities = how.capabilities().enabled();
         List<String> endings = how.openTofu() ? OPENTOFU : TERRAFORM;
         tree.files().forEach((path, content) -> {
             String folder = ConfigurationFile.folder(path);
@@ -43,6 +47,13 @@ public final class EngineSnapshot {
                 folders.computeIfAbsent(folder, key -> new TreeMap<>()).put(name, content);
             }
         });
+        if (capabilities) {
+            // OpenTofu reads x.tofu in place of x.tf.
+            folders.values()
+                    .forEach(files -> List.copyOf(files.keySet()).stream()
+                            .filter(name -> name.endsWith(".tofu") || name.endsWith(".tofu.json"))
+                            .forEach(name -> files.remove(name.replaceFirst("\\.tofu(\\.json)?$", ".tf$1"))));
+        }
     }
 
     /** The snapshot of a tree that the static scan did not refuse. */
@@ -82,19 +93,30 @@ public final class EngineSnapshot {
 
     /** Name of each module call in a folder → the folder that it names. */
     private Map<String, String> calls(String folder) {
+        List<ConfigurationFile> files = parsed(folder, EngineSnapshot::mayCall);
+        if (capabilities && files.stream().anyMatch(file -> ConstantSources.hasComputed(file.body()))) {
+            files = ConstantSources.resolve(parsed(folder, text -> true));
+        }
         Map<String, String> found = new TreeMap<>();
+        files.stream()
+                .flatMap(file -> file.body().blocks("module").stream())
+                .forEach(call -> modules.folder(folder, call)
+                        .filter(called -> !modules.isDownloaded(called) || folders.containsKey(called))
+                        .ifPresent(called -> found.put(String.join(".", call.labels()), called)));
+        return found;
+    }
+
+    /** @param needed selects files in native syntax by their text */
+    private List<ConfigurationFile> parsed(String folder, Predicate<String> needed) {
+        List<ConfigurationFile> files = new ArrayList<>();
         folders.getOrDefault(folder, new TreeMap<>()).forEach((name, content) -> {
             if (SourceText.of(content) instanceof SourceText.Plain(var text)
-                    && (name.endsWith(".json") || mayCall(text))
+                    && (name.endsWith(".json") || needed.test(text))
                     && (name.endsWith(".json") ? json.configuration(text) : HclReader.read(text))
                             instanceof HclReading.Read(var body)) {
-                for (Block call : body.blocks("module")) {
-                    modules.folder(folder, call)
-                            .filter(called -> !modules.isDownloaded(called) || folders.containsKey(called))
-                            .ifPresent(called -> found.put(String.join(".", call.labels()), called));
-                }
+                files.add(new ConfigurationFile(new RepoPath(folder.isEmpty() ? name : folder + "/" + name), body));
             }
         });
-        return found;
+        return files;
     }
 }

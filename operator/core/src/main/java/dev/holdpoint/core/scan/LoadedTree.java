@@ -96,6 +96,10 @@ final class LoadedTree {
         return definitions;
     }
 
+    CapabilitySettings capabilities() {
+        return how.capabilities();
+    }
+
     /** Empty unless the stack is a Terragrunt unit. */
     Optional<UnitManifest> unit() {
         return unit;
@@ -128,8 +132,14 @@ final class LoadedTree {
     private Body files(ConfigurationSnapshot.Module module) {
         List<Attribute> attributes = new ArrayList<>();
         List<Block> blocks = new ArrayList<>();
-        for (String name : module.files().keySet()) {
-            Body body = body(new RepoPath(module.folder().isEmpty() ? name : module.folder() + "/" + name), false);
+        List<ConfigurationFile> files = module.files().keySet().stream()
+                .map(name -> new RepoPath(module.folder().isEmpty() ? name : module.folder() + "/" + name))
+                .map(path -> new ConfigurationFile(path, body(path, false)))
+                .toList();
+        for (ConfigurationFile file :
+                how.capabilities().enabled() ? OverrideFiles.apply(ConstantSources.resolve(files)) : files) {
+            Body body = file.body();
+            read.put(file.path(), body);
             attributes.addAll(body.attributes());
             blocks.addAll(body.blocks());
         }

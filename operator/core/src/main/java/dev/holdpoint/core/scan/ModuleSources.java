@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Modules come from the same tree, or are those that the stack lists, which are laid into it: what was scanned is what is planned.
- * OpenTofu evaluates sources early, with functions: they are literals.
+ * OpenTofu evaluates sources early, with functions: they must be literals, or {@link ConstantSources}.
  */
 final class ModuleSources implements ScanRule {
     private static final String RULE = "scan-module-source";
@@ -56,7 +56,11 @@ final class ModuleSources implements ScanRule {
         } else if (folder.isEmpty() && !SharedModules.isLocal(literal.get())) {
             notes.refuse(RULE, place, unlisted(shared, literal.get()), LIST_IT);
         } else if (folder.filter(all::isModule).isEmpty()) {
-            notes.refuse(RULE, place, "the repository has no module at " + Place.quoted(literal.get()) + ".", REMEDY);
+            notes.refuse(
+                    RULE,
+                    place,
+                    "the repository has no module at " + Place.quoted(literal.get()) + ".",
+                    "Correct the path, or add the module. If it is in a Git submodule, run `git submodule update --init`.");
         }
     }
 

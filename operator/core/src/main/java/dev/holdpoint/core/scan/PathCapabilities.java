@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Reads of computed paths, and templates that the scan has not read. The capability is the choice of the file, so an edit
+ * Reads of computed paths that may leave the repository, and templates that the scan has not read.
+ * The capability is the choice of the file, so an edit
  * to the content of a plain file does not alter it.
  */
 final class PathCapabilities implements CapabilitySource {
@@ -39,11 +40,12 @@ final class PathCapabilities implements CapabilitySource {
         void all() {
             for (Attribute attribute : block.body().attributes()) {
                 if (FileReads.isComputed(
-                        block,
-                        attribute,
-                        flow.tree().root(),
-                        module.folder(),
-                        () -> flow.declared().blocks(module).values().stream())) {
+                                block,
+                                attribute,
+                                flow.tree().root(),
+                                module.folder(),
+                                () -> flow.declared().blocks(module).values().stream())
+                        && flow.reads().paths(attribute.value(), module).isEmpty()) {
                     add(attribute.line(), List.of(), path(attribute.value()).through(attribute.name()));
                 }
             }
@@ -69,7 +71,9 @@ final class PathCapabilities implements CapabilitySource {
         }
 
         private void expression(Expr expr, boolean hidden, List<Supplier<SymbolicValue>> guards) {
-            if (expr instanceof Expr.Call call && isCapability(call, hidden)) {
+            if (expr instanceof Expr.Call call
+                    && isCapability(call, hidden)
+                    && !flow.reads().isContained(call, module)) {
                 add(call.line(), guards, opaque(call.name() + call.spread(), inputs(call, hidden)));
             }
             boolean inside = hidden || expr.bound().contains("path");

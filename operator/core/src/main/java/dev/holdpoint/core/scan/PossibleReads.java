@@ -15,9 +15,12 @@ import java.util.Set;
  */
 final class PossibleReads {
     private final String root;
+    private final Optional<ContainedReads> contained;
     private final Set<LikelyPaths.Likely> paths = new HashSet<>();
 
-    PossibleReads(String root, List<ConfigurationFile> configuration) {
+    /** @param contained empty to judge each path only by its literal parts */
+    PossibleReads(String root, List<ConfigurationFile> configuration, Optional<ContainedReads> contained) {
+        this.contained = contained;
         this.root = root;
         configuration.forEach(this::add);
     }
@@ -56,7 +59,11 @@ final class PossibleReads {
                 read(path, TreeFile.suffix(path), module);
             } else if (!FileFunctions.isPattern(call)
                     || TreeFile.of(path, root, module).isEmpty()) {
-                read(path, "", module);
+                if (PossiblePaths.staysBelow(call)) {
+                    read(path, "", module);
+                } else {
+                    paths.add(new LikelyPaths.Likely(start(path, module).orElse(""), ""));
+                }
             }
             call.arguments().stream().skip(1).forEach(it -> expression(it, module));
         } else if (expr instanceof Expr.Call call) {
@@ -73,7 +80,15 @@ final class PossibleReads {
     }
 
     private void read(Expr path, String suffix, Optional<String> module) {
-        if (FileReads.archive(path).isEmpty()) {
+        Optional<Set<PossiblePath>> known = contained.flatMap(it -> it.pathsInFolder(path, module.orElseThrow()));
+        if (FileReads.archive(path).isPresent()) {
+            return;
+        }
+        if (known.isPresent()) {
+            known.get()
+                    .forEach(it ->
+                            paths.add(new LikelyPaths.Likely(it.resolve(root).orElseThrow(), suffix)));
+        } else {
             paths.add(new LikelyPaths.Likely(start(path, module).orElse(""), suffix));
         }
     }

@@ -6,9 +6,12 @@ import dev.holdpoint.core.scan.SecretExposure.Site;
 import dev.holdpoint.core.scan.SymbolicValue.Shape;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -23,6 +26,10 @@ public final class SecretChanges {
     private static final String REMEDY =
             "This stack has secrets, and a plan runs before review. Leave this edit out, or ask a"
                     + " platform engineer to commit it to the base branch.";
+
+    /** Arguments that tell nested blocks apart, and choose neither a server nor the setting that receives a secret. */
+    private static final Set<String> LABELS =
+            Set.of("origin_id", "origin_path", "path_pattern", "priority", "order", "weight", "description", "comment");
 
     private static final int MAX_STEPS = 1_000_000;
     private static final int MAX_DEPTH = 100;
@@ -125,7 +132,9 @@ public final class SecretChanges {
         }
         now.members().forEach((argument, value) -> {
             Optional<SymbolicValue> was = old.map(it -> it.members().get(argument));
-            if (!isCovered(value, was, false, 0)) {
+            if (!isCovered(value, was, false, 0)
+                    && !(mayRepeat(site, argument)
+                            && was.filter(it -> repeats(value, it)).isPresent())) {
                 refuse(
                         USE,
                         after,
@@ -137,6 +146,34 @@ public final class SecretChanges {
                                         : " uses a secret, and that expression or one of its inputs changes."));
             }
         });
+    }
+
+    private boolean mayRepeat(Site site, String argument) {
+        return after.tree().capabilities().enabled()
+                && site.kind() == Kind.RESOURCE
+                && !site.block().body().blocks(argument).isEmpty();
+    }
+
+    /** Whether each nested block with a secret takes it as a reviewed sibling does, and differs only in its label or path. */
+    private static boolean repeats(SymbolicValue blocks, SymbolicValue reviewed) {
+        if (blocks.shape() != Shape.LIST || reviewed.shape() != Shape.LIST) {
+            return false;
+        }
+        return secretItems(reviewed).stream()
+                .map(SecretChanges::withoutLabels)
+                .collect(Collectors.toSet())
+                .containsAll(secretItems(blocks).stream()
+                        .map(SecretChanges::withoutLabels)
+                        .toList());
+    }
+
+    private static String withoutLabels(SymbolicValue block) {
+        Map<String, SymbolicValue> members = new HashMap<>(block.members());
+        members.entrySet()
+                .removeIf(it -> LABELS.contains(it.getKey()) && !it.getValue().isSecret());
+        return block.shape() == Shape.OBJECT
+                ? SymbolicValue.object(members).through(block.context()).digest()
+                : block.digest();
     }
 
     /** A resource's state keeps its secret, where a change could read it once the configuration no longer shows that. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * run's copy of the root module gets an override file that says so.
  */
 public final class SecretVariables {
-    /** The scan refuses override files, so no file in Git has this name. */
+    /** The scan refuses a file of this name in Git. */
     public static final String OVERRIDE = "holdpoint_secrets_override.tf";
 
     private SecretVariables() {}

@@ -5,10 +5,17 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** OpenTofu leaves out {@code x.tf} where {@code x.tofu} exists: reviewers read one file, the engine another. */
+/**
+ * OpenTofu leaves out {@code x.tf} where {@code x.tofu} exists: reviewers read one file, the engine another.
+ * A stack with capabilities may have both if its engine is known to read one of them.
+ */
 final class ShadowedFiles implements ScanRule {
     @Override
     public void judge(Configuration all, Notes notes) {
+        if (all.policy().capabilities().enabled()
+                && !all.policy().capabilities().oldOpenTofu()) {
+            return;
+        }
         Map<String, RepoPath> plain = new HashMap<>();
         for (RepoPath path : all.loaded()) {
             if (ConfigurationFile.ending(path).filter(e -> e.startsWith(".tf")).isPresent()) {
@@ -17,10 +24,7 @@ final class ShadowedFiles implements ScanRule {
         }
         for (RepoPath path : all.loaded()) {
             RepoPath hidden = plain.get(ConfigurationFile.folder(path) + "/" + stem(path));
-            if (hidden != null
-                    && ConfigurationFile.ending(path)
-                            .filter(e -> e.startsWith(".tofu"))
-                            .isPresent()) {
+            if (hidden != null && isTofu(path)) {
                 notes.refuse(
                         "scan-shadowed-file",
                         Place.of(path),
@@ -36,5 +40,9 @@ final class ShadowedFiles implements ScanRule {
         return ConfigurationFile.ending(path)
                 .map(ending -> name.substring(0, name.length() - ending.length()))
                 .orElse("");
+    }
+
+    static boolean isTofu(RepoPath path) {
+        return ConfigurationFile.ending(path).filter(e -> e.startsWith(".tofu")).isPresent();
     }
 }

@@ -9,6 +9,7 @@ import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
 import dev.holdpoint.core.scan.hcl.Unreadable;
+import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,12 +75,27 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
             select(FileSelection.optional(how.root(), ""));
             follow();
             if (!large.isEmpty()) {
-                PossibleReads possibleReads = new PossibleReads(how.root(), configuration);
+                PossibleReads possibleReads = new PossibleReads(how.root(), configuration, containedReads());
                 large.stream()
                         .filter(file -> possibleReads.include(file.rawPath()))
                         .forEach(this::add);
             }
             return new StackInputs(tree(), new InputPaths(reads), used);
+        }
+
+        /** Empty for a Terragrunt unit, whose inputs are not in the tree yet. */
+        private Optional<ContainedReads> containedReads() {
+            try {
+                return how.capabilities().enabled()
+                                && !isTooLarge()
+                                && Tree.read(entries) instanceof Tree.Reading.Sound(var tree)
+                                && !tree.files().containsKey(TerragruntScan.inUnit(how.root(), TerragruntUnit.FILE))
+                        ? Optional.of(new ContainedReads(new Declarations(new LoadedTree(tree, how))))
+                        : Optional.empty();
+            } catch (Undecidable e) {
+                // Every computed path then counts as naming the large file.
+                return Optional.empty();
+            }
         }
 
         private void listed(String path) {
@@ -245,8 +261,20 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
                 if (how.capabilities().enabled()) {
                     LikelyPaths.in(body, how.root(), ConfigurationFile.folder(path))
                             .forEach(this::likely);
+                    String folder = ConfigurationFile.folder(path);
+                    if (ConstantSources.hasComputed(body) && followed.add(folder + "/")) {
+                        // The module's other files are queued already, and may have the locals.
+                        unread.add(() -> constantSources(folder));
+                    }
                 }
             }
+        }
+
+        private void constantSources(String folder) {
+            ConstantSources.resolve(configuration.stream()
+                            .filter(file -> file.folder().equals(folder))
+                            .toList())
+                    .forEach(file -> PathReference.in(file).forEach(reference -> reach(file.path(), reference)));
         }
 
         private void likely(LikelyPaths.Likely path) {

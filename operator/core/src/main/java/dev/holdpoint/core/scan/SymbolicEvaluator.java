@@ -78,10 +78,12 @@ final class SymbolicEvaluator {
     private final LoadedTree tree;
     private final SymbolicReferences references;
     private final ReadContents contents;
+    private final Optional<ConstantFolding> folding;
     private int steps;
     private int depth;
 
-    SymbolicEvaluator(LoadedTree tree, SymbolicReferences references) {
+    SymbolicEvaluator(LoadedTree tree, SymbolicReferences references, Optional<ConstantFolding> folding) {
+        this.folding = folding;
         this.tree = tree;
         this.references = references;
         this.contents = new ReadContents(tree);
@@ -92,11 +94,11 @@ final class SymbolicEvaluator {
         Scope outside = Scope.of(module);
         return block.body()
                 .attribute("for_each")
-                .map(each -> of(each.value(), outside))
+                .map(each -> argument(each.value(), outside))
                 .map(each -> outside.with("each", iterator(each, each.keyPattern())))
                 .or(() -> block.body()
                         .attribute("count")
-                        .map(count -> outside.with("count", opaque("count", of(count.value(), outside)))))
+                        .map(count -> outside.with("count", opaque("count", argument(count.value(), outside)))))
                 .orElse(outside);
     }
 
@@ -116,7 +118,7 @@ final class SymbolicEvaluator {
                     attribute.name(),
                     ADDRESSES.getOrDefault(type, Set.of()).contains(attribute.name())
                             ? address(attribute.value(), inside)
-                            : of(attribute.value(), attribute.name().equals("for_each") ? outside : inside));
+                            : argument(attribute.value(), attribute.name().equals("for_each") ? outside : inside));
         }
         Map<String, List<SymbolicValue>> blocks = new HashMap<>();
         for (Block block : body.blocks()) {
@@ -176,9 +178,19 @@ final class SymbolicEvaluator {
         throw new Undecidable("the address " + Place.quoted(address) + " cannot be parsed");
     }
 
+    /** The part of a top-level block that is compared. */
+    Body body(Block block, ModuleCall module) {
+        return folding.map(it -> it.body(block, module)).orElse(block.body());
+    }
+
+    /** An expression whose failure fails the plan. */
+    private SymbolicValue argument(Expr expr, Scope scope) {
+        return of(folding.map(it -> it.of(expr, scope)).orElse(expr), scope);
+    }
+
     SymbolicValue of(Definitions.Definition definition) {
         ModuleCall module = definition.module();
-        return of(
+        return argument(
                 definition.value(),
                 definition.call().map(call -> inside(call, module)).orElseGet(() -> Scope.of(module)));
     }

@@ -36,7 +36,13 @@ final class SymbolicReferences {
         /** Nothing: they come from the state, so a database can be resized although its address is in a connection string. */
         ARGUMENT,
         /** The blocks that move or import it, and all its arguments except for {@link AssignedAttributes}. */
-        RESOURCE
+        RESOURCE,
+        /** The same without its size. Constants count by their values, and not by how they are written. */
+        VALUE;
+
+        boolean followsResources() {
+            return this == RESOURCE || this == VALUE;
+        }
     }
 
     private final Declarations declared;
@@ -66,7 +72,10 @@ final class SymbolicReferences {
         this.declared = declared;
         this.base = base;
         this.precision = precision;
-        this.evaluator = new SymbolicEvaluator(declared.tree(), this);
+        this.evaluator = new SymbolicEvaluator(
+                declared.tree(),
+                this,
+                precision == Precision.VALUE ? Optional.of(new ConstantFolding(declared.tree())) : Optional.empty());
     }
 
     SymbolicEvaluator evaluator() {
@@ -232,7 +241,7 @@ final class SymbolicReferences {
     }
 
     private SymbolicValue ofInstance(SymbolicValue value, Optional<Step> instance, Block block, ModuleCall module) {
-        SymbolicValue counted = precision == Precision.RESOURCE
+        SymbolicValue counted = precision.followsResources()
                 ? value.through(repetition(block, module).digest())
                 : value;
         return instance.map(step -> step.key().isPresent()
@@ -272,7 +281,7 @@ final class SymbolicReferences {
                         .block(
                                 block.type(),
                                 new Body(
-                                        block.body().attributes(),
+                                        evaluator.body(block, module).attributes(),
                                         block.body().blocks().stream()
                                                 .filter(it -> !META_BLOCKS.contains(it.type()))
                                                 .toList()),
@@ -285,7 +294,7 @@ final class SymbolicReferences {
         SymbolicValue value;
         if (!block.type().equals("resource") || ExternalPrograms.starts(block)) {
             value = opaque("." + name, result(block, module));
-        } else if (precision == Precision.RESOURCE) {
+        } else if (precision.followsResources()) {
             value = managed(block, module, name)
                     .through(origin(block, module, name).digest());
         } else {
@@ -295,9 +304,8 @@ final class SymbolicReferences {
             return value.matching(configured(block, module).member(name).pattern());
         }
         // Labels count for a whole resource only where its own arguments do.
-        boolean followed = precision == Precision.RESOURCE
-                || !name.isEmpty()
-                || !block.type().equals("resource");
+        boolean followed =
+                precision.followsResources() || !name.isEmpty() || !block.type().equals("resource");
         return followed && ProviderLabels.flowInto(block, name) ? value.through(labels(block, module)) : value;
     }
 
@@ -305,6 +313,10 @@ final class SymbolicReferences {
     private SymbolicValue origin(Block block, ModuleCall module, String name) {
         List<SymbolicValue> inputs = new ArrayList<>();
         inputs.add(AssignedAttributes.arguments(declared.source(block, module), block, name, configured(block, module))
+                .or(() -> precision == Precision.VALUE
+                        ? AssignedAttributes.withoutSize(
+                                declared.source(block, module), block, name, configured(block, module))
+                        : Optional.empty())
                 .orElseGet(() -> result(block, module)));
         declared.concerning(block, module)
                 .filter(it -> it.block().type().equals("import"))

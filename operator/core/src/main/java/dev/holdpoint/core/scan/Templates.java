@@ -23,6 +23,7 @@ final class Templates {
     private final LoadedTree tree;
     private final Set<RepoPath> loaded;
     private final Map<String, Boolean> anyReads = new HashMap<>();
+    private final Map<PossiblePath, Boolean> plain = new HashMap<>();
     private Optional<String> readers = Optional.empty();
     private final Map<RepoPath, Optional<List<Expr.Call>>> reads = new HashMap<>();
 
@@ -66,6 +67,35 @@ final class Templates {
                 suffix,
                 end -> tree.contents().keySet().stream()
                         .anyMatch(file -> file.text().endsWith(end) && mayRead(file)));
+    }
+
+    /** Whether every file that a path can name is in the tree, and reads no file when it is rendered. */
+    boolean isPlain(PossiblePath path) {
+        return plain.computeIfAbsent(
+                path,
+                any -> path.resolve(tree.root())
+                        .filter(at -> {
+                            if (path.isExact()) {
+                                // The empty string, a usual default, names the root module's folder. The engine fails
+                                // on that.
+                                return at.equals(tree.root())
+                                        || (RepoPath.problem(at).isEmpty() && isPlain(new RepoPath(at)));
+                            }
+                            String ending = path.ending();
+                            return !ending.isEmpty()
+                                    && tree.contents().keySet().stream()
+                                            .filter(file -> RepoPath.isWithin(file.text(), at)
+                                                    && file.text().endsWith(ending))
+                                            .allMatch(this::isPlain);
+                        })
+                        .isPresent());
+    }
+
+    private boolean isPlain(RepoPath file) {
+        return tree.contents().containsKey(file)
+                && !loaded.contains(file)
+                && SourceText.of(tree.contents().get(file)) instanceof SourceText.Plain
+                && !mayRead(file);
     }
 
     private boolean mayRead(RepoPath file) {

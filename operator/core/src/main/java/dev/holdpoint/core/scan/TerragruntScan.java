@@ -60,6 +60,15 @@ public final class TerragruntScan {
                         "Save the file as UTF-8; in a string, write an unusual character as \\uXXXX.");
             }
         }
+        unit.generate().stream()
+                .filter(UnitManifest.Generate::computed)
+                .map(file -> inUnit(policy.root(), file.name().replaceFirst("\\.tf$", ".tofu")))
+                .filter(tree.files()::containsKey)
+                .forEach(twin -> notes.refuse(
+                        "scan-shadowed-file",
+                        Place.of(twin),
+                        "OpenTofu reads it in place of a file that only a run can generate.",
+                        "Rename one of the two files."));
         unit.uses()
                 .forEach(use -> notes.capability(
                         policy,
@@ -125,6 +134,9 @@ public final class TerragruntScan {
                 || !body.blocks().stream()
                         .allMatch(it -> Set.of("provider", "terraform").contains(it.type()))) {
             return Optional.of("it has something other than provider and terraform blocks");
+        }
+        if (OverrideFiles.isOverride(ShadowedFiles.stem(new RepoPath(file.name())))) {
+            return Optional.of("it is an override file, which breaks the rule scan-override-file");
         }
         if (!file.refers() && takesValues(body)) {
             return Optional.of(

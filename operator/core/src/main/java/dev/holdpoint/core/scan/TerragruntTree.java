@@ -33,8 +33,10 @@ public final class TerragruntTree {
      *
      * @param upstreams the folder of a unit → the name of its stack
      * @param secretEnvironment the names of the environment variables that plans get from Secrets
+     * @param environment the plain ones that the stack sets
      */
-    public record UnitSettings(Map<String, String> upstreams, Set<String> secretEnvironment) {}
+    public record UnitSettings(
+            Map<String, String> upstreams, Set<String> secretEnvironment, Map<String, String> environment) {}
 
     private final RepositoryFiles repository;
     private final Function<String, List<TreeEntry>> source;
@@ -62,7 +64,7 @@ public final class TerragruntTree {
         this.source = source;
         this.how = how;
         this.settings = settings;
-        this.unit = TerragruntUnit.read(source, how.root(), settings.secretEnvironment());
+        this.unit = TerragruntUnit.read(source, how.root(), settings.secretEnvironment(), settings.environment());
         this.paths = new InputPaths(unit.probed().stream()
                 .map(path -> new InputPaths.Read(path, path::equals))
                 .toList());

@@ -64,7 +64,7 @@ final class TreeFile {
     }
 
     /** A literal path from a folder; empty when it leaves the repository. A leading {@code ~} is a home folder to the engines. */
-    private static Optional<String> below(String folder, String literal) {
+    static Optional<String> below(String folder, String literal) {
         if (literal.startsWith("/")
                 || literal.startsWith("~")
                 || literal.indexOf('\\') >= 0

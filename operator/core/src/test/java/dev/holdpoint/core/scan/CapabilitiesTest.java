@@ -140,7 +140,7 @@ class CapabilitiesTest {
     @MethodSource("capabilities")
     void so_does_switching_on_the_module_around_it(String rule, String code) {
         given(ROOT, "locals { on = 0 }\nmodule \"m\" {\n source = \"../modules/m\"\n count = local.on\n}");
-        given(MODULE, "locals { x = \"a\" }\n" + code);
+        given(MODULE, "locals { x = \"../../../a\" }\n" + code);
         given("modules/m/reads.tpl", "${file(name)}");
         replace(ROOT, "on = 0", "on = 1");
 

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * variables or {@code for_each} it depends on. An address that the stack does not list keeps its arguments.
  */
 public final class RemoteStateOverride {
-    /** The scan refuses override files, so no file in Git has this name. */
+    /** The scan refuses a file of this name in Git. */
     public static final String FILE = "holdpoint_upstreams_override.tf";
 
     private static final String TYPE = "terraform_remote_state";

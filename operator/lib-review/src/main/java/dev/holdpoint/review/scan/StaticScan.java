@@ -1,6 +1,7 @@
 package dev.holdpoint.review.scan;
 
 import dev.holdpoint.api.EngineName;
+import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.ModuleSpec;
 import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.api.StackSecrets;
@@ -31,6 +32,7 @@ import dev.holdpoint.core.scan.StackSource;
 import dev.holdpoint.core.scan.TerragruntScan;
 import dev.holdpoint.core.scan.TerragruntTree;
 import dev.holdpoint.core.scan.VariableSources;
+import dev.holdpoint.core.scan.VersionRange;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import java.util.List;
 import java.util.Objects;
@@ -297,6 +299,21 @@ public final class StaticScan {
     private static CapabilitySettings capabilities(StackSpec stack, boolean offline) {
         return stack.capabilities == null
                 ? new CapabilitySettings(false, offline, List.of())
-                : new CapabilitySettings(true, offline, orNone(stack.capabilities.inputs));
+                : new CapabilitySettings(
+                        true,
+                        offline,
+                        orNone(stack.capabilities.inputs),
+                        orNone(stack.upstreams).stream()
+                                .map(it -> it.address)
+                                .filter(Objects::nonNull)
+                                .collect(Collectors.toSet()),
+                        isOldOpenTofu(stack.engine));
+    }
+
+    private static boolean isOldOpenTofu(EngineSpec engine) {
+        return engine != null
+                && engine.name == EngineName.OpenTofu
+                && engine.version != null
+                && VersionRange.compare(engine.version, "1.8.0") < 0;
     }
 }

@@ -34,7 +34,11 @@ public final class TerragruntStacks {
         Set<String> secrets = Optional.ofNullable(stack.secrets).map(it -> it.planEnv).orElse(List.of()).stream()
                 .map(it -> it.name)
                 .collect(Collectors.toSet());
-        return new TerragruntTree.UnitSettings(upstreams, secrets);
+        return new TerragruntTree.UnitSettings(
+                upstreams,
+                secrets,
+                Optional.ofNullable(stack.terragrunt).map(it -> it.env).orElse(List.of()).stream()
+                        .collect(Collectors.toMap(it -> it.name, it -> it.value, (first, last) -> last)));
     }
 
     /** See {@link TerragruntScan#planned}. */

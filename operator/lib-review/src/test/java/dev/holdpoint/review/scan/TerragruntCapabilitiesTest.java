@@ -72,7 +72,7 @@ class TerragruntCapabilitiesTest {
             sops_decrypt_file("x.enc")                 | capability-secret
             get_aws_account_id()                       | capability-network-read
             file(base64decode("L2V0Yy9wYXNzd2Q="))     | capability-file-read
-            file(find_in_parent_folders("etc/passwd")) | capability-file-read
+            try(file(find_in_parent_folders("etc/passwd")), "") | capability-file-read
             "${find_in_parent_folders("etc", ".")}/x"  | capability-file-read
             read_terragrunt_config("none.hcl", {})     | capability-file-read
             """)

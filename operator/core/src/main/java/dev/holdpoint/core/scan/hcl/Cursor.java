@@ -1,5 +1,8 @@
 package dev.holdpoint.core.scan.hcl;
 
+import java.text.Normalizer;
+import java.util.regex.Pattern;
+
 /** A place in the text, and the few moves that all readers share. */
 final class Cursor {
     /** Deepest nesting of blocks, brackets and templates together. */
@@ -7,12 +10,17 @@ final class Cursor {
 
     private static final char END = '\0';
 
+    private static final Pattern LOOK_ALIKE =
+            Pattern.compile("\\p{IsLatin}[\\p{IsCyrillic}\\p{IsGreek}]|[\\p{IsCyrillic}\\p{IsGreek}]\\p{IsLatin}"
+                    + "|[\\x{034F}\\x{17B4}\\x{17B5}\\x{180B}-\\x{180F}\\x{FE00}-\\x{FE0F}]");
+
     private final String text;
     private final boolean oneLine;
     private int line;
     private int counted;
     private int pos;
     private int depth;
+    private boolean asciiNames;
 
     /** Whether a line break ends an expression here; not so inside parentheses, brackets and interpolations. */
     private boolean breaks = true;
@@ -142,14 +150,18 @@ final class Cursor {
     }
 
     static boolean startsName(char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
+        return Character.isLetter(c) || c == '_';
     }
 
     private static boolean continuesName(char c) {
-        return startsName(c) || (c >= '0' && c <= '9') || c == '-';
+        return startsName(c)
+                || Character.isDigit(c)
+                || c == '-'
+                || Character.getType(c) == Character.NON_SPACING_MARK
+                || Character.getType(c) == Character.COMBINING_SPACING_MARK;
     }
 
-    /** A name of ASCII letters, digits, {@code _} and {@code -}. HCL allows more alphabets; look-alikes stay out. */
+    /** A name of letters, digits, {@code _} and {@code -}. */
     String name(String what) throws Unreadable {
         if (!startsName(at(0))) {
             throw bad("expected " + what);
@@ -158,10 +170,31 @@ final class Cursor {
         while (continuesName(at(0))) {
             pos++;
         }
-        if (at(0) >= 0x80) {
-            throw bad("a name with a letter outside ASCII");
+        String name = text.substring(start, pos);
+        if (!isAscii(name)) {
+            if (asciiNames) {
+                throw bad("a name with a letter outside ASCII, on a stack without `capabilities`");
+            }
+            if (LOOK_ALIKE.matcher(name).find() || !Normalizer.isNormalized(name, Normalizer.Form.NFC)) {
+                throw bad(
+                        "a name that can be mistaken for another: it mixes alphabets in one word, has an invisible mark, or is not in Unicode form NFC");
+            }
         }
-        return text.substring(start, pos);
+        return name;
+    }
+
+    private static boolean isAscii(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) >= 0x80) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    Cursor withAsciiNames() {
+        asciiNames = true;
+        return this;
     }
 
     /** Whether a whole word stands here. */

@@ -24,6 +24,10 @@ public sealed interface Expr {
         public Text(int line, List<Part> parts) {
             this(line, parts, "");
         }
+
+        public static Text of(int line, String literal) {
+            return new Text(line, List.of(new Part.Chars(literal)));
+        }
     }
 
     /** {@code a.b.c}: names and dots alone. */

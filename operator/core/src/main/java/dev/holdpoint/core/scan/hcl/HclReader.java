@@ -1,10 +1,12 @@
 package dev.holdpoint.core.scan.hcl;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /** The HCL parser's entry point: returns a text's body, or its first syntax error. */
 public final class HclReader {
@@ -26,10 +28,28 @@ public final class HclReader {
 
     /** The same, and tells {@code sources} each argument with the text of its expression. */
     public static HclReading read(String text, BiConsumer<Attribute, String> sources) {
+        return read(text, sources, UnaryOperator.identity());
+    }
+
+    private static HclReading read(String text, BiConsumer<Attribute, String> sources, UnaryOperator<Cursor> mode) {
         try {
-            return new HclReading.Read(new HclReader(Cursor.over(lines(text)), sources).body(true));
+            return new HclReading.Read(new HclReader(mode.apply(Cursor.over(lines(text))), sources).body(true));
         } catch (Unreadable e) {
             return new HclReading.Bad(e.at(), e.getMessage());
+        }
+    }
+
+    /** Reads a file whose names may have only ASCII letters. */
+    public static HclReading readAscii(String text) {
+        return read(text, (attribute, source) -> {}, Cursor::withAsciiNames);
+    }
+
+    /** Whether an argument may have this name. */
+    public static boolean isName(String text) {
+        try {
+            return Cursor.over(text).name("a name").equals(text);
+        } catch (Unreadable e) {
+            return false;
         }
     }
 
@@ -127,6 +147,12 @@ public final class HclReader {
         }
         HclTemplateReader reader = new HclTemplateReader(cursor, expressions);
         Expr.Text text = reader.quoted();
+        // The engines keep a label as it is written, so two labels that normalize alike are two blocks.
+        if (text.parts().stream()
+                .anyMatch(part -> part instanceof Expr.Part.Chars(String chars)
+                        && !Normalizer.isNormalized(chars, Normalizer.Form.NFC))) {
+            throw cursor.bad("a label that is not in Unicode form NFC");
+        }
         return text.literal().orElseThrow(() -> cursor.bad("a label with an interpolation"));
     }
 

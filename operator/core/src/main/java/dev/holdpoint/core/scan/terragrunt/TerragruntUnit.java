@@ -5,6 +5,7 @@ import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.RepositoryFiles;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.scan.hcl.HclReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,9 @@ public final class TerragruntUnit {
     /** Environment variables that a run usually has, or gets for its cloud. */
     private static final Pattern SET_BY_RUNS =
             Pattern.compile("PATH|HOME|TMPDIR|(AWS|ARM|AZURE|GOOGLE|CLOUDSDK|HOLDPOINT)_.*");
+
+    /** Environment variables that configure the programs of a run. */
+    private static final Pattern RESERVED = Pattern.compile("PATH|HOME|TMPDIR|(TF|TG|TERRAGRUNT|HOLDPOINT)_.*");
 
     /** Files that Terragrunt loads without being told to, beside any file that it parses. */
     private static final List<String> IMPLICIT =
@@ -79,21 +83,27 @@ public final class TerragruntUnit {
      * @param folder of the unit, from the repository's root
      */
     public static TerragruntUnit read(Function<String, List<TreeEntry>> repository, String folder) {
-        return read(repository, folder, Set.of());
+        return read(repository, folder, Set.of(), Map.of());
     }
 
     /**
      * The same for a stack whose plans get these environment variables from Secrets. Normally only a run knows the result of
      * {@code get_env}. If a path needs it, its default is used, and the run checks that the variable is not set.
+     *
+     * @param signed the plain environment variables of the stack
      */
     public static TerragruntUnit read(
-            Function<String, List<TreeEntry>> repository, String folder, Set<String> secretEnvironment) {
-        TerragruntUnit unit = read(new UnitReader(new RepositoryFiles(repository), folder, name -> false));
+            Function<String, List<TreeEntry>> repository,
+            String folder,
+            Set<String> secretEnvironment,
+            Map<String, String> signed) {
+        TerragruntUnit unit = read(new UnitReader(new RepositoryFiles(repository), folder, signed, name -> false));
         return unit.problems().isEmpty() || unit.reader.environment.isEmpty()
                 ? unit
                 : read(new UnitReader(
                         new RepositoryFiles(repository),
                         folder,
+                        signed,
                         name -> !secretEnvironment.contains(name)
                                 && !SET_BY_RUNS.matcher(name).matches()));
     }
@@ -101,6 +111,15 @@ public final class TerragruntUnit {
     private static TerragruntUnit read(UnitReader reader) {
         TerragruntUnit unit = new TerragruntUnit(reader);
         String path = UnitReader.child(reader.folder, FILE);
+        reader.signed.keySet().stream()
+                .filter(RESERVED.asMatchPredicate())
+                .sorted()
+                .forEach(name -> reader.problem(
+                        UnitReader.UNSUPPORTED,
+                        "spec.terragrunt.env",
+                        0,
+                        "the name " + UnitReader.quoted(name) + " is reserved for the run itself.",
+                        "Use another name in the stack and in get_env."));
         try {
             UnitFile.parse(unit.reader, path, UnitFile.Role.UNIT).ifPresent(unit::evaluate);
         } catch (UnitBudget.Exceeded e) {
@@ -136,6 +155,7 @@ public final class TerragruntUnit {
         varFiles = blocks.varFiles();
         generated = blocks.generated();
         dependencies = blocks.dependencies();
+        merged.forEach(new MissingInputs(reader)::refuse);
         refuseUnparsedCode();
         code = code(own);
         sort(UnitFunctions.merge(List.of(inputs)));
@@ -183,7 +203,7 @@ public final class TerragruntUnit {
     private void sort(UnitValue.Obj inputs) {
         inputs.members().forEach((name, value) -> {
             // No variable can have another name, and Terragrunt passes no null.
-            if (name.matches("[A-Za-z_][A-Za-z0-9_-]*") && value != UnitValue.Special.NULL) {
+            if (HclReader.isName(name) && value != UnitValue.Special.NULL) {
                 if (value.isKnown()) {
                     known.put(name, value);
                 } else {
@@ -299,6 +319,11 @@ public final class TerragruntUnit {
         return Collections.unmodifiableSet(reader.requiredEnvironment);
     }
 
+    /** Whether {@code get_env} reads this variable by its name. */
+    public boolean reads(String variable) {
+        return reader.environment.values().stream().anyMatch(variable::equals);
+    }
+
     /** The programs and interpreters that {@code run_cmd} and hooks need. */
     public Set<String> programs() {
         return Collections.unmodifiableSet(reader.programs);
@@ -336,7 +361,8 @@ public final class TerragruntUnit {
                 List.copyOf(reader.unfound),
                 reader.parsed.stream().map(UnitFile::path).distinct().toList(),
                 reader.effects.stream().anyMatch(it -> it.reach() == UnitEffect.Reach.FILES),
-                List.copyOf(reader.unset));
+                List.copyOf(reader.unset),
+                reader.signed);
     }
 
     public List<UnitManifest.Hook> hooks() {

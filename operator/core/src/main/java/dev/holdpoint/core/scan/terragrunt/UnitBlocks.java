@@ -42,7 +42,8 @@ final class UnitBlocks {
     private static final Pattern HARMLESS = Pattern.compile(
             "--?(lock-timeout|lock|parallelism|input|no-color|compact-warnings|upgrade|reconfigure|auto-approve)(=.*)?");
     private static final Pattern REFERENCE = Pattern.compile("\\b(var|local|data|module)\\.");
-    private static final String LITERALS = "Write it with literals, locals and Terragrunt's path functions.";
+    private static final String LITERALS =
+            "Write it with literals, locals and Terragrunt's path functions. For get_env, set the variable in the stack's `terragrunt.env`.";
 
     private final UnitReader reader;
 

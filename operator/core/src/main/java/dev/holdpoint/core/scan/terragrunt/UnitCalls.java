@@ -90,12 +90,21 @@ final class UnitCalls {
         switch (call.name()) {
             case "get_env" -> {
                 reader.environment.put(call, first.orElse(ANY));
-                first.filter(name -> arguments.size() == 1).ifPresent(reader.requiredEnvironment::add);
+                first.filter(name -> arguments.size() == 1 && !reader.signed.containsKey(name))
+                        .ifPresent(reader.requiredEnvironment::add);
                 boolean fixed = !call.spread()
                         && call.arguments().stream().allMatch(it -> it.literal().isPresent());
                 note(SECRET, call, fixed ? UnitEffect.Reach.FIXED : UnitEffect.Reach.CODE);
+                // Terragrunt fails on other arguments, and `try` could catch that.
+                if (fixed
+                        && arguments.size() <= 2
+                        && first.filter(reader.signed::containsKey).isPresent()) {
+                    return UnitValue.of(reader.signed.get(first.get()));
+                }
                 if (arguments.size() == 2
-                        && first.filter(reader.isUnset).isPresent()
+                        && first.filter(name -> !reader.signed.containsKey(name))
+                                .filter(reader.isUnset)
+                                .isPresent()
                         && arguments.getLast().printed().isPresent()) {
                     reader.unset.add(first.get());
                     return UnitValue.of(arguments.getLast().printed().orElseThrow());
@@ -178,7 +187,7 @@ final class UnitCalls {
     private UnitValue find(Expr.Call call, List<UnitValue> arguments) {
         Optional<String> name = arguments.isEmpty()
                 ? Optional.of(TerragruntUnit.FILE)
-                : arguments.getFirst().string();
+                : arguments.getFirst().string().map(it -> it.replaceFirst("^(\\./)++", ""));
         if (name.filter(it -> RepoPath.problem(it).isEmpty()).isEmpty()) {
             file.unsupported(
                     call.line(),
@@ -200,7 +209,12 @@ final class UnitCalls {
                 call.line(),
                 "",
                 UnitEffect.Reach.FIXED);
-        return arguments.size() > 1 ? arguments.get(1) : MISSING;
+        return arguments.size() > 1 ? arguments.get(1) : missing(call, name);
+    }
+
+    private UnitValue missing(Expr.Call call, Optional<String> path) {
+        path.ifPresent(it -> reader.missing.put(call, it));
+        return MISSING;
     }
 
     private static boolean isFixed(Expr.Call call) {
@@ -233,7 +247,7 @@ final class UnitCalls {
             file.unsupported(call.line(), "read_terragrunt_config names a folder.", "Name the file in it.");
         }
         if (path.isEmpty()) {
-            return arguments.size() > 1 && arguments.getFirst() != MISSING ? arguments.get(1) : MISSING;
+            return arguments.size() > 1 && arguments.getFirst() != MISSING ? arguments.get(1) : missing(call, written);
         }
         reader.data.add(path.get());
         reader.loads.put(call, path.get());
@@ -247,10 +261,9 @@ final class UnitCalls {
     }
 
     private UnitValue template(Expr.Call call, List<UnitValue> arguments) {
-        Optional<String> path = load(call, arguments, file.folder())
-                .filter(it -> reader.read(it).isPresent());
-        if (path.isEmpty()) {
-            return MISSING;
+        Optional<String> path = load(call, arguments, file.folder());
+        if (path.flatMap(reader::read).isEmpty()) {
+            return missing(call, path);
         }
         reader.data.add(path.get());
         String text = reader.text(reader.files.get(path.get()));
@@ -310,6 +323,6 @@ final class UnitCalls {
         }
         content.ifPresent(bytes -> reader.data.add(path.get()));
         return content.map(bytes -> call.name().equals("file") ? UnitValue.of(reader.text(bytes)) : UNKNOWN)
-                .orElse(MISSING);
+                .orElseGet(() -> missing(call, path));
     }
 }

@@ -70,6 +70,7 @@ public record UnitManifest(
      * @param code the files that it parses
      * @param wholeTree whether it may read other files too, as a program may
      * @param unset the environment variables for which the scan used the default of {@code get_env}
+     * @param environment the plain variables that the stack sets
      */
     public record Rendering(
             List<String> files,
@@ -77,7 +78,8 @@ public record UnitManifest(
             List<String> unfound,
             List<String> code,
             boolean wholeTree,
-            List<String> unset) {}
+            List<String> unset,
+            Map<String, String> environment) {}
 
     /**
      * @param computed whether the plan run writes the file
@@ -115,6 +117,9 @@ public record UnitManifest(
         // Left out when empty, so that the trees of other units keep their digests.
         if (!rendering.unset().isEmpty()) {
             all.put("unset", UnitValue.of(rendering.unset()));
+        }
+        if (!rendering.environment().isEmpty()) {
+            all.put("environment", object(rendering.environment()));
         }
         all.put("generate", rows(generate, it -> row(it.label(), it.name(), it.computed(), it.refers())));
         all.put("hooks", rows(hooks, it -> row(it.label(), it.when(), it.folder(), it.execute())));
@@ -162,7 +167,8 @@ public record UnitManifest(
                                     rendering.texts(2),
                                     rendering.texts(3),
                                     rendering.flag(4),
-                                    all.get("unset").strings().orElse(List.of())),
+                                    all.get("unset").strings().orElse(List.of()),
+                                    texts(all.get("environment"))),
                             each(
                                     all.get("generate"),
                                     it -> new Generate(it.text(0), it.text(1), it.flag(2), it.flag(3))),

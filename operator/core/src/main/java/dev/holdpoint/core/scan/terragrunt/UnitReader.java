@@ -63,6 +63,12 @@ final class UnitReader {
     /** The names that {@code find_in_parent_folders} does not find in the repository. */
     final Set<String> unfound = new TreeSet<>();
 
+    /** Each call that fails because the repository lacks a file → that file. */
+    final IdentityHashMap<Expr, String> missing = new IdentityHashMap<>();
+
+    /** The plain environment variables of the stack. */
+    final Map<String, String> signed;
+
     final Set<String> requiredEnvironment = new TreeSet<>();
 
     /** The environment variables for which {@code get_env} may be taken to return its default, and those for which it was. */
@@ -74,7 +80,8 @@ final class UnitReader {
 
     private final RepositoryFiles repository;
 
-    UnitReader(RepositoryFiles repository, String folder, Predicate<String> isUnset) {
+    UnitReader(RepositoryFiles repository, String folder, Map<String, String> signed, Predicate<String> isUnset) {
+        this.signed = signed;
         this.isUnset = isUnset;
         this.repository = repository;
         this.folder = folder;
