@@ -9,7 +9,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,6 +82,13 @@ public final class AdoptCommand implements Callable<Integer> {
                     "plan ordinary pull requests and count their reviews as approvals; the repository needs a forge")
     private boolean pullRequests;
 
+    @Option(
+            names = "--env",
+            paramLabel = "NAME=VALUE",
+            description =
+                    "a plain environment variable for the Terragrunt units that read it with get_env; it is written to their stacks; may be given several times")
+    private Map<String, String> unitEnvironment = new TreeMap<>();
+
     @Mixin
     private Results results;
 
@@ -114,7 +123,9 @@ public final class AdoptCommand implements Callable<Integer> {
                 Optional.ofNullable(engine),
                 status.head(),
                 offline ? Optional.empty() : Optional.of(downloads()),
-                LocalValues.NONE);
+                LocalValues.NONE,
+                false,
+                unitEnvironment);
         try {
             return Adoption.run(index, options, out, status.notes());
         } catch (AdoptionException e) {

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.adopt;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param baseline the commit of the checkout
  * @param modules empty to fetch nothing
  * @param observe whether the stacks only plan, against the state in their present backend
+ * @param unitEnvironment values for the variables that Terragrunt units read with {@code get_env}
  */
 public record AdoptOptions(
         String repository,
@@ -23,7 +25,8 @@ public record AdoptOptions(
         Optional<String> baseline,
         Optional<OutsideModules> modules,
         LocalValues localValues,
-        boolean observe) {
+        boolean observe,
+        Map<String, String> unitEnvironment) {
     /** For stacks that apply. */
     public AdoptOptions(
             String repository,
@@ -34,7 +37,7 @@ public record AdoptOptions(
             Optional<String> baseline,
             Optional<OutsideModules> modules,
             LocalValues localValues) {
-        this(repository, policies, requesters, pullRequests, engine, baseline, modules, localValues, false);
+        this(repository, policies, requesters, pullRequests, engine, baseline, modules, localValues, false, Map.of());
     }
     /** Downloads modules. */
     public interface OutsideModules {

@@ -185,7 +185,7 @@ public final class Adoption {
             if (!discovers.test(root)) {
                 skipped.put(root, "not a project of atlantis.yaml");
             } else if (!projects.contains(root)) {
-                all.addAll(variables.deployments(root));
+                all.addAll(found.isTerragruntStack(root) ? List.of(new Deployment(root)) : variables.deployments(root));
             }
         }
         return all;

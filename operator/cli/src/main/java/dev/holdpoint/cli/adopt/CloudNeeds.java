@@ -187,7 +187,9 @@ final class CloudNeeds {
             draft.need(
                     NeedKind.CREDENTIAL,
                     "AWS_REGION",
-                    "An AWS provider has no region. Add AWS_REGION to cloud.plan and cloud.apply.");
+                    draft.backendLacksRegion
+                            ? "The S3 backend has no region. Add AWS_REGION to cloud.plan."
+                            : "An AWS provider has no region. Add AWS_REGION to cloud.plan and cloud.apply.");
         }
     }
 }

@@ -8,18 +8,27 @@ import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.VersionRange;
 import dev.holdpoint.review.scan.EngineReleases;
 import dev.holdpoint.review.scan.ToolVersions;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses a stack's engine: the one that the repository pins, else the bundled OpenTofu if {@code required_version} allows it. */
+/**
+ * Chooses an engine that a stack's code runs on: the one that its folder pins, that wrote its local state, or that other root modules
+ * pin, else the bundled OpenTofu.
+ */
 final class EngineChoice {
     private static final String OLDEST_TERRAFORM = "1.5.7";
 
+    private static final String UPGRADE =
+            " If an older release wrote the state, the first apply upgrades it, and that release may no longer read it.";
     private static final Pattern EXACT = Pattern.compile("[0-9]{1,9}\\.[0-9]{1,9}\\.[0-9]{1,9}");
 
     private static final Pattern SERIES =
@@ -28,9 +37,41 @@ final class EngineChoice {
     private final ToolVersions pins;
     private final Optional<EngineSpec> given;
 
-    EngineChoice(ToolVersions pins, Optional<EngineSpec> given) {
+    /** The exact pins of all root modules, the most common first. */
+    private final List<Release> usual;
+
+    private record Release(EngineName name, String version) {}
+
+    EngineChoice(ToolVersions pins, Optional<EngineSpec> given, Collection<Deployment> all, RootDiscovery found) {
         this.pins = pins;
         this.given = given;
+        this.usual = all.stream()
+                .flatMap(one -> exactPin(one, found).stream())
+                .filter(it -> isSupported(it.name(), it.version()))
+                .collect(Collectors.groupingBy(it -> it, LinkedHashMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .sorted(Map.Entry.<Release, Long>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Optional<Release> exactPin(Deployment deployment, RootDiscovery found) {
+        return pinned(deployment)
+                .filter(it -> it.version != null)
+                .map(it -> new Release(it.name, it.version))
+                .or(() -> found.module(deployment.path)
+                        .flatMap(ModuleSummary::pin)
+                        .filter(version -> !version.equals(EngineReleases.BUNDLED))
+                        .map(version -> new Release(deployment.engine.orElse(EngineName.Terraform), version)));
+    }
+
+    private static String oldest(EngineName name) {
+        return name == EngineName.OpenTofu ? "1.6.0" : OLDEST_TERRAFORM;
+    }
+
+    private static boolean isSupported(EngineName name, String version) {
+        return VersionRange.compare(version, oldest(name)) >= 0;
     }
 
     private record Request(EngineName name, ToolVersions.Pin pin) {}
@@ -101,26 +142,64 @@ final class EngineChoice {
     void choose(StackDraft draft, LoadedModules modules, boolean hasTofuFiles) {
 
         List<String> constraints = EngineReleases.constraints(modules);
-        EngineSpec engine = given.or(() -> requested(draft, constraints))
+        EngineFeatures features = EngineFeatures.of(modules);
+        EngineSpec engine = given.or(() -> requested(draft, constraints)
+                        .map(it -> supported(draft, it, features.constraints(it.name, constraints))))
                 .or(() -> ofState(draft, constraints))
-                .orElseGet(() -> derived(draft, constraints, hasTofuFiles));
+                .or(() -> hasTofuFiles ? Optional.empty() : ofOtherRoots(draft, constraints, features))
+                .orElseGet(() -> derived(draft, constraints, features, hasTofuFiles));
         engine.upgrades = EngineUpgrades.Allow;
 
         draft.spec.engine = engine;
         String version = Objects.requireNonNullElse(engine.version, EngineReleases.BUNDLED);
-        String oldest = engine.name == EngineName.OpenTofu ? "1.6.0" : OLDEST_TERRAFORM;
-        if (VersionRange.compare(version, oldest) < 0) {
+        if (!isSupported(engine.name, version)) {
             draft.refuse(
                     "adopt-engine",
-                    "the root module needs " + engine.name + " " + version + ", and Holdpoint supports " + oldest
-                            + " and later. Upgrade it first.");
+                    "the root module needs " + engine.name + " " + version + ", and Holdpoint supports "
+                            + oldest(engine.name) + " and later. Upgrade it first.");
         } else if (!VersionRange.allowsEngine(constraints, version)) {
             draft.need(
                     NeedKind.TOOL,
                     engine.name.name().toLowerCase(Locale.ROOT),
                     "Set engine.version to a release that fits required_version " + String.join(", ", constraints)
                             + ".");
+        } else if (!fits(engine.name, version, List.of(), features)) {
+            draft.need(
+                    NeedKind.TOOL,
+                    engine.name.name().toLowerCase(Locale.ROOT),
+                    "The code uses " + features.text() + ", so it does not run on " + engine.name + " " + version
+                            + ". Pass --engine.");
         }
+    }
+
+    private static boolean fits(EngineName name, String version, List<String> constraints, EngineFeatures features) {
+        return features.existIn(name) && VersionRange.allowsEngine(features.constraints(name, constraints), version);
+    }
+
+    /** Replaces a pin that is too old by the oldest supported series that the code admits. */
+    private static EngineSpec supported(StackDraft draft, EngineSpec pinned, List<String> constraints) {
+        Optional<String> newer = isSupported(pinned.name, pinned.version)
+                ? Optional.empty()
+                : EngineReleases.after(pinned.version, pinned.name, constraints)
+                        .filter(it -> isSupported(pinned.name, it));
+        newer.ifPresent(it -> draft.notes.add("The repository pins " + pinned.name + " " + pinned.version
+                + ", which Holdpoint does not support, so the stack uses " + it + "." + UPGRADE
+                + (VersionRange.compare(pinned.version, "0.13.0") < 0
+                        ? " Apply once with Terraform 0.13 before you import the state."
+                        : "")));
+        return engine(pinned.name, newer.orElse(pinned.version));
+    }
+
+    private Optional<EngineSpec> ofOtherRoots(StackDraft draft, List<String> constraints, EngineFeatures features) {
+        Optional<Release> fitting = usual.stream()
+                .filter(it -> draft.deployment.engine.orElse(it.name()) == it.name()
+                        && fits(it.name(), it.version(), constraints, features))
+                .findFirst();
+        fitting.ifPresent(
+                it -> draft.notes.add(
+                        "The engine is " + it.name() + " " + it.version()
+                                + ", which a root module of this repository pins. If another release last wrote the state, pass --engine."));
+        return fitting.map(it -> engine(it.name(), it.version()));
     }
 
     /** The release that wrote the local state. If that one cannot be used, the stack still keeps its engine. */
@@ -133,23 +212,29 @@ final class EngineChoice {
                 .filter(version -> VersionRange.allowsEngine(constraints, version))
                 .map(version -> engine(it, version)));
         kept.ifPresent(it -> draft.notes.add("The engine is " + it.name + " " + it.version + ", because " + it.name
-                + " " + draft.localState.flatMap(LocalState::version).orElseThrow() + " wrote the local state."));
+                + " " + draft.localState.flatMap(LocalState::version).orElseThrow() + " wrote the local state."
+                + (draft.localState.flatMap(LocalState::version).equals(Optional.of(it.version)) ? "" : UPGRADE)));
         return kept;
     }
 
-    private static EngineSpec derived(StackDraft draft, List<String> constraints, boolean hasTofuFiles) {
+    private static EngineSpec derived(
+            StackDraft draft, List<String> required, EngineFeatures features, boolean hasTofuFiles) {
         EngineName name = draft.deployment.engine.orElse(
-                hasTofuFiles || VersionRange.allowsEngine(constraints, EngineReleases.BUNDLED)
+                hasTofuFiles
+                                || !features.existIn(EngineName.Terraform)
+                                || fits(EngineName.OpenTofu, EngineReleases.BUNDLED, required, features)
                         ? EngineName.OpenTofu
                         : EngineName.Terraform);
+        List<String> constraints = features.constraints(name, required);
         if (name == EngineName.OpenTofu && VersionRange.allowsEngine(constraints, EngineReleases.BUNDLED)) {
             draft.notes.add(
-                    "The repository pins no engine version, so the stack uses the bundled OpenTofu. To keep Terraform, pass --engine terraform@VERSION.");
+                    "The repository pins no engine version, so the stack uses the bundled OpenTofu. The first apply converts a state of Terraform. To keep Terraform, pass --engine terraform@VERSION.");
             return engine(name, null);
         }
         Optional<String> version = EngineReleases.newest(name, constraints);
-        version.ifPresent(any -> draft.notes.add(
-                "engine.version is derived from required_version. Set it to the version that last wrote the state."));
+        version.ifPresent(any -> draft.notes.add("engine.version is derived from "
+                + (features.used().isEmpty() ? "required_version" : "the use of " + features.text())
+                + ". Set it to the version that last wrote the state." + UPGRADE));
         return version.isPresent() ? engine(name, version.get()) : engine(EngineName.OpenTofu, null);
     }
 

@@ -70,6 +70,11 @@ final class ObservedBackend {
         this.written = draft.backendSettings;
     }
 
+    /** Whether an argument of a backend says where its state is. */
+    static boolean isAddress(String type, String argument) {
+        return ADDRESS.containsKey(type) && argument.matches(ADDRESS.get(type));
+    }
+
     static void applyTo(StackDraft draft) {
         if (!draft.reasons.isEmpty()) {
             return;
@@ -101,7 +106,7 @@ final class ObservedBackend {
     private void address() {
         List<String> missing = new ArrayList<>();
         new TreeMap<>(written).forEach((name, value) -> {
-            if (!name.matches(ADDRESS.get(type))) {
+            if (!isAddress(type, name)) {
                 return;
             }
             if (value.matches("(?s).*[${}].*") || !value.equals(SecretHints.withoutCredentials(value))) {
@@ -172,6 +177,7 @@ final class ObservedBackend {
             draft.notes.add("The plan's identity needs the role Storage Blob Data Reader on the state's container.");
         }
         if (cloud == Cloud.AWS && !written.containsKey("region")) {
+            draft.backendLacksRegion = true;
             use = new CloudUse(use.clouds(), use.awsProfiles(), use.awsWithoutProfile(), true, use.awsRegion());
         }
         if (!use.clouds().contains(cloud)) {

@@ -72,6 +72,18 @@ public final class RepositoryIndex {
         return workingCopy;
     }
 
+    /** A file of the person's working copy, or else of this checkout, that neither is a link nor is in a linked folder. */
+    Optional<Path> untrackedFile(String path) {
+        return workingCopy
+                .file(path)
+                .or(() -> RepoPaths.upwards(path).stream()
+                        .filter(ignored::contains)
+                        .findFirst()
+                        .map(any -> root.resolve(path)))
+                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                        && !Files.isSymbolicLink(file.getParent()));
+    }
+
     /** Whether only the working copy has this file. */
     boolean isLocal(String path) {
         return !has(path) && workingCopy.files().contains(path);

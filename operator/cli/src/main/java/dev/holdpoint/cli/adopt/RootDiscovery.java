@@ -16,6 +16,7 @@ import java.util.TreeSet;
 /** Sorts the folders of a checkout into root modules, Terragrunt units, and folders that get no stack. */
 final class RootDiscovery {
     static final String UNIT_FILE = "terragrunt.hcl";
+    static final String STACK_FILE = "terragrunt.stack.hcl";
 
     private static final Set<String> GENERATED =
             Set.of("node_modules", "cdktf.out", ".terragrunt-cache", ".terragrunt-stack", ".external_modules");
@@ -41,6 +42,8 @@ final class RootDiscovery {
                         .ifPresent(linkedTo::add);
             } else if (RepoPaths.name(path).equals(UNIT_FILE) && isOwn(folder)) {
                 units.add(folder);
+            } else if (RepoPaths.name(path).equals(STACK_FILE) && isOwn(folder) && !RootFolders.isExample(folder)) {
+                roots.add(folder);
             }
         }
         files.forEach((folder, names) -> modules.put(folder, ModuleSummary.of(index, folder, names)));
@@ -124,6 +127,10 @@ final class RootDiscovery {
     /** The other folders with configuration, and why each is no root. */
     Map<String, String> skipped() {
         return skipped;
+    }
+
+    boolean isTerragruntStack(String folder) {
+        return !hasConfiguration(folder) && index.has(RepoPaths.child(folder, STACK_FILE));
     }
 
     boolean isUnit(String folder) {

@@ -53,6 +53,9 @@ final class StackDraft {
 
     CloudUse cloudUse = CloudUse.NONE;
 
+    /** Whether the S3 backend that it observes takes its region from the environment. */
+    boolean backendLacksRegion;
+
     /** The files that its Terragrunt unit reads. */
     final Set<String> unitFiles = new TreeSet<>();
 

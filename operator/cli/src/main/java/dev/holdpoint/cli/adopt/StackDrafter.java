@@ -47,15 +47,17 @@ final class StackDrafter {
     private final ToolVersions pins;
     private final EngineChoice engines;
     private final Map<String, String> stackByPath = new HashMap<>();
+    private final Map<String, Integer> deploymentsByPath = new HashMap<>();
 
     /** @param all the deployments of the repository, by the names of their stacks */
     StackDrafter(RepositoryIndex index, RootDiscovery found, AdoptOptions options, Map<String, Deployment> all) {
         all.forEach((name, one) -> stackByPath.putIfAbsent(one.path, name));
+        all.values().forEach(one -> deploymentsByPath.merge(one.path, 1, Integer::sum));
         this.index = index;
         this.found = found;
         this.options = options;
         this.pins = new ToolVersions(file -> index.text(file).flatMap(Parsed::ok));
-        this.engines = new EngineChoice(pins, options.engine().map(EngineChoice::parse));
+        this.engines = new EngineChoice(pins, options.engine().map(EngineChoice::parse), all.values(), found);
     }
 
     StackDraft draft(String name, Deployment deployment) {
@@ -65,10 +67,17 @@ final class StackDrafter {
             draft.refuse("tree-hostile-path", RepoPath.problem(deployment.path) + ". Rename the folder.");
             return draft;
         }
+        if (found.isTerragruntStack(deployment.path)) {
+            draft.refuse(
+                    "terragrunt-unsupported",
+                    RepoPaths.child(deployment.path, RootDiscovery.STACK_FILE)
+                            + ": Terragrunt stacks are not supported, because their units are not in Git. Run `terragrunt stack generate`, move each unit out of .terragrunt-stack, write its `values` as locals, and run adopt again.");
+            return draft;
+        }
         try {
             Optional<TerragruntUnit> unit = Optional.of(deployment.path)
                     .filter(found::isUnit)
-                    .map(path -> TerragruntUnit.read(index::list, path));
+                    .map(path -> new UnitEnvironment(index, path).read(draft, options.unitEnvironment()));
             unit.ifPresent(
                     it -> UnitNeeds.prepare(draft, it, pins, path -> Optional.ofNullable(stackByPath.get(path))));
             accepted(draft, StaticScan.inputs(index::list, draft.spec).tree())
@@ -141,6 +150,9 @@ final class StackDrafter {
 
         boolean hasTofuFiles =
                 own.files().keySet().stream().anyMatch(file -> file.text().endsWith(".tofu"));
+        if (unit.isEmpty() && deploymentsByPath.get(spec.path) == 1) {
+            new InitialisedFolder(index, draft).take(local.root());
+        }
         draft.localState = LocalState.of(draft.deployment, local.root(), index.workingCopy());
         engines.choose(draft, local, hasTofuFiles);
         options.localValues().take(draft, local.root(), index);
@@ -177,6 +189,7 @@ final class StackDrafter {
                 unit.map(TerragruntUnit::files).orElse(Set.of()),
                 found.roots());
         spec.sharedPaths = shared.isEmpty() ? null : shared;
+        ModuleNeeds.missingSubmodules(draft, local, index);
         scan(draft, tree, whole.isPresent());
     }
 

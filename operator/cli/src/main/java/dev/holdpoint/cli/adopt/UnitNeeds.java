@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.EngineName;
-import dev.holdpoint.api.TerragruntSpec;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.scan.VersionRange;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
@@ -27,7 +26,7 @@ final class UnitNeeds {
      */
     static void prepare(
             StackDraft draft, TerragruntUnit unit, ToolVersions pins, Function<String, Optional<String>> stacks) {
-        draft.spec.terragrunt = new TerragruntSpec();
+
         draft.spec.terragrunt.version = pins.version(draft.spec.path, "terragrunt")
                 .filter(pinned -> VersionRange.compare(pinned, OLDEST) >= 0)
                 .orElseGet(() -> {
@@ -54,9 +53,10 @@ final class UnitNeeds {
     static void report(StackDraft draft, TerragruntUnit unit) {
         unit.programs().forEach(program -> ProgramNeeds.report(draft, program));
         unit.environment()
-                .forEach(name -> draft.need(
-                        NeedKind.CREDENTIAL,
-                        name,
-                        "The unit reads it with get_env. Add it to secrets.planEnv and secrets.applyEnv."));
+                .forEach(
+                        name -> draft.need(
+                                NeedKind.CREDENTIAL,
+                                name,
+                                "The unit reads it with get_env. Add it to secrets.planEnv and secrets.applyEnv, or to terragrunt.env if it is no secret."));
     }
 }

@@ -132,7 +132,8 @@ record NewStacks(
                         ? Optional.empty()
                         : Optional.of(template.downloads().modules()),
                 local.values(taken::contains),
-                template.observe());
+                template.observe(),
+                Map.of());
         return Adoption.preview(
                 index,
                 adopt,

@@ -44,7 +44,7 @@ final class AdoptCloudTest {
         region = "eu-west-1"                                    | aws
         profile = var.name                                      | AWS_REGION,aws,profile shop
         region = "eu-west-1";profile = var.none                 | aws
-        region = "eu-west-1";profile = lower(var.name)          | aws,profile
+        region = "eu-west-1";profile = md5(var.name)          | aws,profile
         region = "eu-west-1";assume_role { role_arn = "arn" }   | assume_role,aws
         region = "eu-west-1";assume_role { role_arn = var.none }| aws
         """)

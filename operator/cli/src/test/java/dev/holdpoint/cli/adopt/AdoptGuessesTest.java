@@ -160,6 +160,20 @@ final class AdoptGuessesTest {
     void the_nearest_pin_counts_even_if_it_is_too_old() throws Exception {
         AdoptRun run = adopt(".terraform-version", "1.9.8\n", "mail/.terraform-version", "1.3\n", "mail/main.tf", ROOT);
 
+        assertThat(run.spec("mail").engine.version).isEqualTo("1.5.7");
+        assertThat(run.errors()).contains("pins Terraform 1.3.0");
+    }
+
+    @Test
+    void code_that_admits_only_an_old_engine_is_unsupported() throws Exception {
+        AdoptRun run = adopt(
+                "mail/.terraform-version",
+                "1.3\n",
+                "mail/main.tf",
+                ROOT,
+                "mail/versions.tf",
+                "terraform { required_version = \"~> 1.3.0\" }");
+
         assertThat(run.stack("mail").path("reasons").toString()).contains("adopt-engine", "1.3.0");
     }
 

@@ -182,6 +182,6 @@ final class AdoptLayoutsTest {
 
         assertThat(Stream.of(run.spec("free"), run.spec("pinned"), run.spec("bounded"))
                         .map(spec -> spec.engine.name + " " + spec.engine.version))
-                .containsExactly("OpenTofu null", "OpenTofu 1.10.6", "Terraform 1.9.8");
+                .containsExactly("OpenTofu 1.10.6", "OpenTofu 1.10.6", "Terraform 1.9.8");
     }
 }

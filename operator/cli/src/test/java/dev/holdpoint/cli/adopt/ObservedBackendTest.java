@@ -32,7 +32,8 @@ class ObservedBackendTest {
                 Optional.empty(),
                 Optional.empty(),
                 new LocalValues((stack, files) -> false, Set.of(), Set.of()),
-                true);
+                true,
+                Map.of());
         return Adoption.preview(
                         RepositoryIndex.of(root, CheckoutStatus.of(root).ignored()),
                         options,

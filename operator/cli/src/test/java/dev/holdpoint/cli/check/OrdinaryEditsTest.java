@@ -30,6 +30,18 @@ class OrdinaryEditsTest {
             provider-fed-by-resource | orchard/main.tf              | provider "             | import {; to = aws_eks_cluster.grove; id = "b"; }; provider " | capability-provider
             provider-labels-only     | orchard/aws.tf               | default_tags           | endpoints { sqs = "https://b.example" }; default_tags | capability-provider
             terragrunt-env-in-path   | units/orchard/terragrunt.hcl | CRATE_STYLE            | TOKEN                     | capability-secret
+            archive-path-through-variable   | orchard/main.tf     | ${path.module}/job.zip | /run/token | capability-file-read
+            first-engine-pin                | orchard/main.tf     | 1.8.5 | 1.7.5 | scan-engine-version
+            large-file-beside-computed-path | orchard/main.tf     | data.archive_file.press.output_path | lower("SURVEY.BIN") | tree-too-large
+            old-version-file                | orchard/main.tf     | >= 0.15 | ~> 0.15 | scan-engine-version
+            plain-template-text             | orchard/sign.tpl    | fruit | file("/run/token") | capability-file-read
+            provider-block-repeated         | orchard/row/main.tf | "eu-north-1" | var.fruit == "apples" ? "eu-north-1" : "us-east-1" | capability-provider
+            provider-fed-by-other-resource  | orchard/main.tf     | = "barn" | = "other" | capability-provider
+            remote-state-same-upstream      | orchard/main.tf     | = "well" | = "other" | capability-remote-state
+            secret-in-repeated-block        | orchard/main.tf     | stall.example | other.example | capability-secret
+            terragrunt-dotted-parent-path   | units/orchard/terragrunt.hcl | ./facts | ./../facts | terragrunt-unsupported
+            terragrunt-logic-in-source      | units/orchard/terragrunt.hcl | get_env("ROOF", "on") | uuid() | terragrunt-unsupported
+            terragrunt-required-env         | units/orchard/terragrunt.hcl | SEASON | TOKEN | terragrunt-unsupported
             """)
     void the_edit_is_planned_and_its_dangerous_neighbour_is_not(
             String name, String file, String old, String now, String rule) throws IOException {
@@ -65,7 +77,7 @@ class OrdinaryEditsTest {
                 }
             }
         }
-        if (name.equals("large-unused-file")) {
+        if (name.startsWith("large-")) {
             Files.write(checkout.resolve("orchard/survey.bin"), new byte[Tree.MAX_FILE + 1]);
         }
         return checkout;
