@@ -213,7 +213,7 @@ final class UnitCalls {
     }
 
     private UnitValue missing(Expr.Call call, Optional<String> path) {
-        path.ifPresent(it -> reader.missing.put(call, it));
+        path.ifPresent(it -> reader.missing.put(call, it.replace(UnitValue.ROOT, "/${get_repo_root()}")));
         return MISSING;
     }
 
