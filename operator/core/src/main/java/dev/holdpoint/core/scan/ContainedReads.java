@@ -48,7 +48,8 @@ final class ContainedReads {
                 && paths(call.arguments().getFirst(), module)
                         .filter(all -> switch (call.name()) {
                             case "templatefile" -> all.stream().allMatch(templates::isPlain);
-                            case "fileset" -> PossiblePaths.staysBelow(call);
+                            case "fileset" ->
+                                PossiblePaths.staysBelow(call) && all.stream().allMatch(PossiblePath::hasNoGlob);
                             default -> true;
                         })
                         .isPresent();

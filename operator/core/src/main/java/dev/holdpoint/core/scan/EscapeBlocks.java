@@ -29,7 +29,8 @@ final class EscapeBlocks implements ScanRule {
         return (!block.type().equals("locals") && block.body().attribute("_").isPresent())
                 || block.body().blocks("_").stream()
                         .map(Block::body)
-                        .anyMatch(body -> !body.blocks().isEmpty()
+                        .anyMatch(body -> block.type().equals("module")
+                                || !body.blocks().isEmpty()
                                 || !body.attributes().stream()
                                         .map(Attribute::name)
                                         .allMatch(RESERVED::contains));

@@ -16,7 +16,7 @@ record PossiblePath(Optional<String> anchor, String text) {
     private static final Pattern PLAIN = Pattern.compile("[\\w./@+= -]*");
 
     /** A type conversion may respell such a string, as "01" becomes "1" and "1" becomes "true". */
-    private static final Pattern NUMBER = Pattern.compile("(?i)[+-]?(inf|(\\d+\\.?\\d*|\\.\\d+)([ep][+-]?\\d+)?)");
+    private static final Pattern NUMBER = Pattern.compile("(?i)[+-]?(inf|(\\d++\\.?+\\d*+|\\.\\d++)([ep][+-]?\\d++)?)");
 
     /** An ending that cannot be a part of a number. */
     private static final Pattern ENDING = Pattern.compile("\\.(?![ep]\\d)[a-z]\\w*$");
@@ -46,6 +46,11 @@ record PossiblePath(Optional<String> anchor, String text) {
 
     boolean isExact() {
         return !text.contains("?");
+    }
+
+    /** {@code fileset} expands a glob in its folder too, and its results then start with {@code ../}. */
+    boolean hasNoGlob() {
+        return isExact() && anchor.stream().allMatch(PLAIN.asMatchPredicate());
     }
 
     /** The path in the repository, or the folder before its first wildcard. Empty if the path may leave that folder. */

@@ -3,6 +3,7 @@ package dev.holdpoint.core.scan;
 import dev.holdpoint.core.scan.Selection.Any;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Expr;
+import dev.holdpoint.core.scan.terragrunt.ConstantExpressions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,16 @@ final class PossiblePaths {
         return search.found;
     }
 
+    private static int cost(Expr expr) {
+        return 1
+                + (expr instanceof Expr.Text text
+                        ? text.parts().stream()
+                                .mapToInt(
+                                        part -> part instanceof Expr.Part.Chars(String chars) ? chars.length() / 16 : 1)
+                                .sum()
+                        : 0);
+    }
+
     private static Undecidable unknown() {
         return new Undecidable("a path depends on a value that only a run knows");
     }
@@ -89,7 +100,14 @@ final class PossiblePaths {
         private final Set<PossiblePath> found = new HashSet<>();
 
         void add(Expr expr, IteratorScope scope, Selection wanted) {
-            steps = Math.min(steps + 1 + expr.children().size(), MAX_STEPS);
+            steps = Math.min(
+                    steps
+                            + cost(expr)
+                            + wanted.steps().size()
+                            + expr.children().stream()
+                                    .mapToInt(PossiblePaths::cost)
+                                    .sum(),
+                    MAX_STEPS);
             if (steps == MAX_STEPS || ++depth > MAX_DEPTH) {
                 throw unknown();
             }
@@ -207,7 +225,9 @@ final class PossiblePaths {
                     arguments.stream().skip(2).forEach(usual -> add(usual, scope, wanted));
                 }
                 case String name
-                when name.equals("fileset") && staysBelow(call) ->
+                when name.equals("fileset")
+                        && staysBelow(call)
+                        && strings(first, scope).stream().allMatch(PossiblePath::hasNoGlob) ->
                     items(wanted, rest -> leaf(PossiblePath.WILDCARD, rest));
                 default ->
                     leaf(
@@ -222,6 +242,9 @@ final class PossiblePaths {
 
         private void reference(List<String> names, IteratorScope scope, Selection wanted) {
             if (scope.iterators().containsKey(names.getFirst())) {
+                if (ConstantExpressions.REWRITTEN.contains(names.getFirst())) {
+                    throw unknown();
+                }
                 iterator(scope.iterators().get(names.getFirst()), wanted.after(names, 1));
                 return;
             }
@@ -229,6 +252,10 @@ final class PossiblePaths {
                 throw unknown();
             }
             ModuleCall module = scope.module();
+            // A lookup searches the blocks of the module and of its caller.
+            steps += (module.body().blocks().size()
+                            + module.caller().orElse(module).body().blocks().size())
+                    / 16;
             switch (names.getFirst()) {
                 case "local" ->
                     add(

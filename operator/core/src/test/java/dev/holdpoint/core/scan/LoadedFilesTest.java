@@ -103,7 +103,7 @@ class LoadedFilesTest {
         Scans.refuses(
                 "scan-unknown-block",
                 "main.tf",
-                "module \"m\" {\n source = \"./m\"\n _ { url = 1 }\n}",
+                "module \"m\" {\n source = \"./m\"\n _ { alias = 1 }\n}",
                 "m/main.tf",
                 "");
         Scans.allows("main.tf", "resource \"aws_x\" \"x\" {\n _ { count = 1 }\n}");

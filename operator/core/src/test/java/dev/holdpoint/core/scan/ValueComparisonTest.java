@@ -3,6 +3,7 @@ package dev.holdpoint.core.scan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.scan.terragrunt.UnitValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,6 +71,9 @@ class ValueComparisonTest {
             false | [for f in fileset(".", "**") : file("./.${f}/x")]
             false | [[for f in ["a"] : file(f)], [for f in ["/x"] : file(f)]]
             false | [for f in ["a"] : "%{ for f in ["/x"] }${file(f)}%{ endfor }"]
+            false | [for f in fileset("d/*/*", "*") : file("./${f}")]
+            false | [for d in fileset("d", "*") : [for f in fileset("./${d}", "*") : file("./${f}")]]
+            false | [for data in [{ tfe_outputs = { x = "a" } }] : file(data.tfe_outputs.x)]
             false | templatefile("u/${"reads"}.tpl", {})
             false | templatefile("${"main"}.tf", {})
             false | templatefile("t/${"later"}.tpl", {})
@@ -103,10 +107,14 @@ class ValueComparisonTest {
             false | "a"              | try({ x = "a", y = tonumber("z") }.x, "b")
             false | "a"              | (true ? 1 : "x") == 1 ? "a" : "b"
             false | "a"              | split(",", "x") == ["x"] ? "a" : "b"
+            false | "default"        | [for terraform in [{ workspace = "default" }] : terraform.workspace][0]
+            false | "a"              | try(local.partly, {}).x;partly = { x = "a", y = timestamp() }
+            false | "a"              | merge(var.unset, { x = "a" }).x
+            false | "a"              | lookup({ x = "a", y = timestamp() }, "x", "b")
             false | "a b"            | "a ${~"b"}"
             """)
     void a_provider_is_unchanged_if_its_values_are(boolean planned, String before, String after) {
-        String code = "provider \"aws\" {;assume_role { role_arn = local.role };};locals { role = ROLE }";
+        String code = "provider \"aws\" {;assume_role { role_arn = local.role };};locals {;role = ROLE;}";
 
         assertThat(altered(code.replace("ROLE", before), code.replace("ROLE", after)))
                 .isEqualTo(planned ? List.of() : List.of("capability-provider"));
@@ -145,5 +153,22 @@ class ValueComparisonTest {
 
         assertThat(altered("", "locals {;a0 = \"\";" + locals + "x = file(local.a40);}"))
                 .containsExactly("capability-file-read");
+    }
+
+    @Test
+    void a_value_that_is_too_costly_to_compute_is_unknown() {
+        String code = "provider \"aws\" { region = REGION };locals {;text = \"" + "a".repeat(1000) + "\";set = toset("
+                + UnitValue.of(IntStream.range(0, 2000)
+                                .mapToObj(Integer::toString)
+                                .toList())
+                        .hcl() + ");}";
+
+        for (String costly : List.of(
+                "replace(local.text, \"${local.text}b\", \"\") != \"\"",
+                "length([for a in local.set : length(local.set)]) > 0")) {
+            assertThat(altered(code.replace("REGION", "\"a\""), code.replace("REGION", costly + " ? \"a\" : \"b\"")))
+                    .as(costly)
+                    .containsExactly("capability-provider");
+        }
     }
 }

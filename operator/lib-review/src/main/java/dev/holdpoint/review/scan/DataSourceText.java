@@ -27,7 +27,8 @@ public record DataSourceText(String name, int line, Map<String, String> argument
     /** The data sources of one type in a configuration file, also those in checks; none if it cannot be parsed. */
     public static List<DataSourceText> in(String path, byte[] content, String type) {
         String text = new String(content, StandardCharsets.UTF_8).replaceFirst("^\\x{FEFF}", "");
-        if (!text.contains(type)) {
+        // A label may spell the type with escapes.
+        if (!text.contains(type) && !text.contains("\\")) {
             return List.of();
         }
         return path.endsWith(".json") ? inJson(text, type) : inNative(text, type);

@@ -5,9 +5,11 @@ import static dev.holdpoint.core.scan.terragrunt.UnitValue.Special.NULL;
 import static dev.holdpoint.core.scan.terragrunt.UnitValue.Special.UNKNOWN;
 
 import dev.holdpoint.core.scan.hcl.Expr;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -16,6 +18,9 @@ import java.util.regex.Pattern;
  * the expression. A result that depends on a type that values do not record, such as list or tuple, is unknown.
  */
 public final class ConstantExpressions {
+
+    /** A run rewrites references that start with these names, even where an iterator has the name. */
+    public static final Set<String> REWRITTEN = Set.of("terraform", "tofu", "data");
 
     /** The parser drops the carriage returns of a heredoc, and Go and Java know different versions of Unicode. */
     private static final Pattern PLAIN = Pattern.compile("[ -~]*");
@@ -61,7 +66,8 @@ public final class ConstantExpressions {
         @Override
         public Optional<UnitValue> own(Expr expr, Map<String, UnitValue> bound) {
             return switch (expr) {
-                case Expr.For loop -> Optional.of(evaluator.loop(loop, bound));
+                case Expr.For loop ->
+                    Optional.of(Collections.disjoint(loop.names(), REWRITTEN) ? evaluator.loop(loop, bound) : UNKNOWN);
                 case Expr.Text text when !isPlain(text) -> Optional.of(UNKNOWN);
                 case Expr other -> Optional.empty();
             };
@@ -69,7 +75,7 @@ public final class ConstantExpressions {
 
         @Override
         public UnitValue call(Expr.Call call, List<UnitValue> arguments) {
-            if (call.spread() || arguments.isEmpty()) {
+            if (call.spread() || arguments.isEmpty() || !arguments.stream().allMatch(it -> isReady(call.name(), it))) {
                 return UNKNOWN;
             }
             UnitValue first = arguments.getFirst();
@@ -109,6 +115,17 @@ public final class ConstantExpressions {
                 default -> UnitFunctions.call(call.name(), arguments);
             };
         }
+    }
+
+    /** Most functions give a plan an unknown result if any part of an argument is unknown. */
+    private static boolean isReady(String function, UnitValue argument) {
+        return argument.isKnown()
+                || argument instanceof UnitValue.StringSet
+                || switch (function) {
+                    case "try" -> argument instanceof UnitValue.Special;
+                    case "merge", "keys" -> argument instanceof UnitValue.Obj object && !object.open();
+                    default -> false;
+                };
     }
 
     private static boolean isPlain(Expr.Text text) {

@@ -99,7 +99,7 @@ final class UnitFunctions {
             case "trimsuffix/2" ->
                 UnitValue.of(text.endsWith(last) ? text.substring(0, text.length() - last.length()) : text);
             case "split/2" ->
-                text.isEmpty() || last.contains(UnitValue.ROOT)
+                text.isEmpty() || isSlowSearch(last, text) || last.contains(UnitValue.ROOT)
                         ? UNKNOWN
                         : UnitValue.of(List.of(last.split(Pattern.quote(text), -1)));
             case "replace/3" -> replace(text, texts.get(1), last);
@@ -107,10 +107,16 @@ final class UnitFunctions {
         };
     }
 
+    /** A search takes up to the product of both lengths, and the budget counts only their sum. */
+    private static boolean isSlowSearch(String text, String wanted) {
+        return wanted.length() > 64 && text.length() > 512;
+    }
+
     private static UnitValue replace(String text, String old, String with) {
         boolean regex = old.length() > 1 && old.startsWith("/") && old.endsWith("/");
         return regex
                         || old.isEmpty()
+                        || isSlowSearch(text, old)
                         || text.contains(UnitValue.ROOT)
                         || (long) text.length() * with.length() > Tree.MAX_FILE
                 ? UNKNOWN

@@ -102,6 +102,9 @@ public sealed interface UnitValue {
     }
 
     default Collection<UnitValue> parts() {
+        if (this instanceof StringSet set) {
+            return of(set.items()).parts();
+        }
         return this instanceof Seq(var items)
                 ? items
                 : this instanceof Obj object ? object.members().values() : List.of();
