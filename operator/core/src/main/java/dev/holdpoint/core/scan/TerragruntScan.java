@@ -63,7 +63,7 @@ public final class TerragruntScan {
         unit.generate().stream()
                 .filter(UnitManifest.Generate::computed)
                 .map(file -> inUnit(policy.root(), file.name().replaceFirst("\\.tf$", ".tofu")))
-                .filter(tree.files()::containsKey)
+                .filter(twin -> tree.files().containsKey(twin))
                 .forEach(twin -> notes.refuse(
                         "scan-shadowed-file",
                         Place.of(twin),
