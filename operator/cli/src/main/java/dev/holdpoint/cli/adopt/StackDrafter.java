@@ -24,6 +24,7 @@ import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import dev.holdpoint.ports.NotYet;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.review.scan.ToolVersions;
@@ -31,6 +32,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -166,6 +168,14 @@ final class StackDrafter {
 
         modules.blocks("resource").forEach(resource -> draft.resourceTypes.add(resource.label(0)));
         ProviderChoice.choose(spec, tree, modules.providers());
+        if (whole.isPresent() && !outside.isEmpty()) {
+            // The engine selects the registry, so it was chosen before these modules were read.
+            EngineUpgrade.refusal(spec, tree)
+                    .ifPresent(it -> draft.need(
+                            NeedKind.TOOL,
+                            spec.engine.name.name().toLowerCase(Locale.ROOT),
+                            it.saw() + " Pass --engine, or upgrade the module."));
+        }
         VariableNeeds.report(
                 draft,
                 modules.root(),

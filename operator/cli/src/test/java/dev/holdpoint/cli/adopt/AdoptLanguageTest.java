@@ -9,6 +9,7 @@ import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.ModulePin;
 import dev.holdpoint.core.scan.VersionRange;
+import dev.holdpoint.review.scan.StaticScan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -139,11 +140,7 @@ class AdoptLanguageTest {
         AdoptRun run = adopt("mail/main.tf", RESOURCE);
         Path head = AdoptRun.write(
                 folder.resolve("head"), "mail/main.tf", RESOURCE + "module \"q\" { source = \"acme/queue/aws\" }");
-        ScanCommand command = ScanCommand.withModules(request -> Optional.of(ModulePackage.of(
-                request,
-                ModulePin.Kind.RELEASE,
-                "1.0.0",
-                List.of(new TreeEntry("main.tf", TreeEntry.REGULAR, RESOURCE.getBytes(StandardCharsets.UTF_8))))));
+        ScanCommand command = ScanCommand.withModules(module(RESOURCE));
 
         Cli scan =
                 Cli.run(command, "mail", "--stack=" + run.file("mail"), "--repo=" + head, "--base=" + run.repository());
@@ -151,6 +148,26 @@ class AdoptLanguageTest {
         assertThat(run.spec("mail").moduleDownloads.hosts).containsExactly("github.com", "registry.opentofu.org");
         assertThat(scan.exit()).as(scan.output()).isEqualTo(3);
         assertThat(scan.output()).containsOnlyOnce("capability-module-source");
+    }
+
+    @Test
+    void a_downloaded_module_that_rules_out_the_engine_is_a_need() throws IOException {
+        Path clone = AdoptRun.write(folder.resolve("repo"), "main.tf", "module \"q\" { source = \"acme/queue/aws\" }");
+        AdoptOptions options = new AdoptOptions(
+                "infra",
+                List.of("production"),
+                List.of("ida"),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of((own, spec) -> StaticScan.whole(
+                        own, spec, listed -> List.of(), module("terraform { required_version = \"1.6.6\" }"))),
+                LocalValues.NONE);
+
+        AdoptReport report =
+                Adoption.run(RepositoryIndex.of(clone, Set.of()), options, folder.resolve("stacks"), List.of());
+
+        assertThat(report.stacks().getFirst().needs().toString()).contains("required_version is 1.6.6", "--engine");
     }
 
     @Test
@@ -206,5 +223,13 @@ class AdoptLanguageTest {
                         (stack, spec, use) -> Optional.empty())
                 .drafts()
                 .getFirst();
+    }
+
+    private static ModulePackage.Supply module(String code) {
+        return request -> Optional.of(ModulePackage.of(
+                request,
+                ModulePin.Kind.RELEASE,
+                "1.0.0",
+                List.of(new TreeEntry("main.tf", TreeEntry.REGULAR, code.getBytes(StandardCharsets.UTF_8)))));
     }
 }

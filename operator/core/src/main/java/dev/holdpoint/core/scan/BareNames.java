@@ -197,7 +197,10 @@ final class BareNames {
                 && in.written("variable", name, "default")
                         .filter(value -> named(value, in, below).isEmpty())
                         .isPresent();
-        return tree.definitions().variable(in, name).filter(it -> it.call().isPresent() && !nullBecomesSomething).flatMap(it -> named(it.value(), it.module(), below));
+        return tree.definitions()
+                .variable(in, name)
+                .filter(it -> it.call().isPresent() && !nullBecomesSomething)
+                .flatMap(it -> named(it.value(), it.module(), below));
     }
 
     /** The type of one field of an object; the whole type where it is none that can be told. */
@@ -226,15 +229,14 @@ final class BareNames {
         String name = names.get(1);
         List<String> below = names.subList(2, names.size());
         return switch (names.getFirst()) {
-            case "local" ->
-                tree.definitions().local(in, name)
-                        .flatMap(one -> named(one.value(), in, below));
+            case "local" -> tree.definitions().local(in, name).flatMap(one -> named(one.value(), in, below));
             case "var" -> variable(name, in, below);
             case "module" ->
                 below.isEmpty()
                         ? Optional.empty()
                         : tree.called(in, name)
-                                .flatMap(called -> tree.definitions().output(called, below.getFirst())).flatMap(it -> named(it.value(), it.module(), below.subList(1, below.size())));
+                                .flatMap(called -> tree.definitions().output(called, below.getFirst()))
+                                .flatMap(it -> named(it.value(), it.module(), below.subList(1, below.size())));
             default ->
                 below.size() == 1
                         ? Optional.of(
