@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param before values before; {@link Value.Null} when there is nothing, or when nothing changes
  * @param after values after; likewise
  * @param replacePaths attributes that make it a replace, as dotted paths
+ * @param importId the id or the identity of an import; {@link Value.Null} when the plan gives none
  */
 public record PlannedAction(
         String address,
@@ -29,12 +30,44 @@ public record PlannedAction(
         String reason,
         Value before,
         Value after,
-        List<String> replacePaths) {
+        List<String> replacePaths,
+        Value importId) {
     /** The {@code reason} of an update that counts as no change, because it only marks values as sensitive. */
     public static final String MARKS_ONLY = "marks_only";
 
+    /** The one type that has its values {@code after} even when it does not change, because they explain the drift of its table. */
+    public static final String ROUTE = "aws_route";
+
     public PlannedAction {
         replacePaths = List.copyOf(replacePaths);
+    }
+
+    /** An action without an import id. */
+    public PlannedAction(
+            String address,
+            Optional<String> previousAddress,
+            Mode mode,
+            String type,
+            String provider,
+            Effect effect,
+            boolean importing,
+            String reason,
+            Value before,
+            Value after,
+            List<String> replacePaths) {
+        this(
+                address,
+                previousAddress,
+                mode,
+                type,
+                provider,
+                effect,
+                importing,
+                reason,
+                before,
+                after,
+                replacePaths,
+                Value.nothing());
     }
 
     /** Kind of thing. */
@@ -49,7 +82,18 @@ public record PlannedAction(
     /** The same action, of a thing that is read in another way. */
     public PlannedAction of(Value before, Value after) {
         return new PlannedAction(
-                address, previousAddress, mode, type, provider, effect, importing, reason, before, after, replacePaths);
+                address,
+                previousAddress,
+                mode,
+                type,
+                provider,
+                effect,
+                importing,
+                reason,
+                before,
+                after,
+                replacePaths,
+                importId);
     }
 
     /** The effect as the plan file has it. */

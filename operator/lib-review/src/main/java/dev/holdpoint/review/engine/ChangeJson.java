@@ -98,18 +98,19 @@ final class ChangeJson {
                 type,
                 provider,
                 effect,
-                body.importing && !successor,
+                !body.importing.isEmpty() && !successor,
                 reason,
                 idle || successor ? Value.nothing() : body.old(),
-                idle || (split && !successor) ? Value.nothing() : body.now(),
-                body.causes());
+                (idle && !type.equals(PlannedAction.ROUTE)) || (split && !successor) ? Value.nothing() : body.now(),
+                body.causes(),
+                successor ? Value.nothing() : body.importId());
     }
 
     /** The {@code change} object, which outputs have too. */
     static final class Body {
         private final List<String> actions = new ArrayList<>();
         private final List<List<String>> replacePaths = new ArrayList<>();
-        private boolean importing;
+        private Value importing = Value.nothing();
         private Lazy before = Lazy.nothing();
         private Lazy after = Lazy.nothing();
         private Lazy afterUnknown = Lazy.nothing();
@@ -124,7 +125,7 @@ final class ChangeJson {
                 case "after_unknown" -> afterUnknown = Lazy.read(json);
                 case "before_sensitive" -> beforeSensitive = Lazy.read(json);
                 case "after_sensitive" -> afterSensitive = Lazy.read(json);
-                case "importing" -> importing = !JsonSource.value(json).isEmpty();
+                case "importing" -> importing = JsonSource.value(json);
                 case "replace_paths" -> JsonSource.items(json, item -> replacePaths.add(path(JsonSource.value(item))));
                 default -> json.skipChildren();
             }
@@ -167,6 +168,11 @@ final class ChangeJson {
             return value.at(path).getFirst() instanceof Value.Secret;
         }
 
+        private Value importId() {
+            Value id = importing.at("id").getFirst();
+            return id.isEmpty() ? importing.at("identity").getFirst() : id;
+        }
+
         /** Notes the sensitive strings. */
         void tell(Set<String> secrets) throws IOException {
             before.tell(beforeSensitive, secrets);
@@ -186,7 +192,7 @@ final class ChangeJson {
         }
 
         Verbs verbs() {
-            return new Verbs(String.join("+", actions), importing);
+            return new Verbs(String.join("+", actions), !importing.isEmpty());
         }
     }
 }

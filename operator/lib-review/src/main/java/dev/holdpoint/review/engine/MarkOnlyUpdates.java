@@ -42,6 +42,7 @@ final class MarkOnlyUpdates {
                 PlannedAction.MARKS_ONLY,
                 action.after(),
                 action.after(),
-                List.of());
+                List.of(),
+                action.importId());
     }
 }

@@ -127,14 +127,16 @@ public final class PlanJson {
         JsonSource.items(json, item -> into.addAll(new ChangeJson(secrets).read(item)));
     }
 
-    /** Actions that the plan would invoke (Terraform 1.14): programs of a provider, with no before and after. */
+    /** Actions that the plan would invoke (Terraform 1.14): programs of a provider. Their arguments count as values after. */
     private void invocations(JsonParser json) throws IOException {
         if (json.currentToken() == JsonToken.VALUE_NULL) {
             return;
         }
         JsonSource.items(json, item -> {
             String[] found = {"", ""};
-            invocation(item, found);
+            ChangeJson.Body arguments = new ChangeJson.Body();
+            invocation(item, found, arguments);
+            arguments.tell(secrets);
             JsonSource.demand(!found[0].isEmpty(), "an action has no address");
             actions.add(new PlannedAction(
                     found[0],
@@ -146,18 +148,21 @@ public final class PlanJson {
                     false,
                     "",
                     Value.nothing(),
-                    Value.nothing(),
+                    arguments.now(),
                     List.of()));
         });
     }
 
-    private static void invocation(JsonParser json, String[] found) throws IOException {
+    private static void invocation(JsonParser json, String[] found, ChangeJson.Body arguments) throws IOException {
         JsonSource.fields(json, name -> {
             switch (name) {
                 case "address" -> found[0] = JsonSource.text(json);
                 case "type" -> found[1] = JsonSource.text(json);
                 // A deferred one stands below the reason for that.
-                case "action_invocation" -> invocation(json, found);
+                case "action_invocation" -> invocation(json, found, arguments);
+                case "config_values" -> arguments.read(json, "after");
+                case "config_unknown" -> arguments.read(json, "after_unknown");
+                case "config_sensitive" -> arguments.read(json, "after_sensitive");
                 default -> json.skipChildren();
             }
         });

@@ -53,7 +53,9 @@ final class Drift implements Check {
         drifted.byHand().forEach(one -> found.add(outside(one)));
         drifted.byWhomever().forEach(one -> found.add(sinceTheLastApply(one)));
         Set<String> reached = found.stream().map(Finding::address).collect(Collectors.toSet());
-        for (PlannedAction action : seen.plan().drift()) {
+        OwnRoutes routes = new OwnRoutes(seen.plan());
+        for (PlannedAction reported : seen.plan().drift()) {
+            PlannedAction action = routes.without(reported);
             ClassifiedChange one =
                     new ClassifiedChange(action, seen.terms().catalog().facts(action, action.address()));
             List<LoweredProtection> lowered = LoweredProtection.in(one).stream()

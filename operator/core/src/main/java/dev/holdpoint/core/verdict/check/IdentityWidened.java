@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Flags wider permissions. Policies are compared as documents, so a different order or spelling is no change. */
 final class IdentityWidened implements Check {
@@ -54,10 +55,22 @@ final class IdentityWidened implements Check {
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         ComparisonBudget effort = new ComparisonBudget(seen.classified().size());
+        Set<String> deferred = seen.plan().actions().stream()
+                .filter(action ->
+                        action.effect() == Effect.READ && action.type().endsWith("_policy_document"))
+                .map(action -> Address.configured(action.address()))
+                .collect(Collectors.toSet());
         for (ClassifiedChange one : seen.arriving()) {
             Set<String> more = more(seen, one, one.action().before().bare(), effort);
             if (more.isEmpty() && one.isAimedAnew()) {
                 more = more(seen, one, Value.nothing(), effort);
+            }
+            List<String> documents = more.contains(IamPolicyDiff.UNKNOWN) ? documents(seen, one, deferred) : List.of();
+            if (!documents.isEmpty()) {
+                // The expression may do anything with a document, so the finding stays.
+                more.remove(IamPolicyDiff.UNKNOWN);
+                more.add("its policy is known only after apply; it refers to " + FindingPhrases.list(documents)
+                        + ", so read that document in the diff");
             }
             if (!more.isEmpty()) {
                 found.add(RULE.ask(Tier.HIGH)
@@ -69,6 +82,18 @@ final class IdentityWidened implements Check {
             }
         }
         return found;
+    }
+
+    /** Those of the policy documents that are read during the apply to which the resource's policies refer. */
+    private static List<String> documents(CheckInput seen, ClassifiedChange one, Set<String> deferred) {
+        String address = Address.configured(one.action().address());
+        String module = Address.module(address);
+        Map<String, Set<String>> references = seen.plan().configured().getOrDefault(address, Map.of());
+        return one.facts().traits().policies().stream()
+                .flatMap(attribute -> references.getOrDefault(attribute, Set.of()).stream())
+                .filter(reference -> deferred.contains(module.isEmpty() ? reference : module + "." + reference))
+                .distinct()
+                .toList();
     }
 
     private static Set<String> more(CheckInput seen, ClassifiedChange one, Value before, ComparisonBudget effort) {

@@ -124,6 +124,7 @@ final class AwsActions {
     /** For these AWS allows no narrower resource, or every function and instance has them. */
     private static final Set<String> USUAL = Set.of(
             "cloudwatch:putmetricdata",
+            "ecr:batchchecklayeravailability",
             "ecr:getauthorizationtoken",
             "ec2:createnetworkinterface",
             "ec2:deletenetworkinterface",

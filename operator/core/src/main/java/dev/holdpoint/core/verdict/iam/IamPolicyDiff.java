@@ -25,7 +25,7 @@ public final class IamPolicyDiff {
     private static final String SERVICE = "Service ";
     private static final Pattern ACCOUNT = Pattern.compile("AWS (?:arn:[^:]*:iam::)?([0-9]{12})(:.*)?");
     private static final Pattern ROOT = Pattern.compile("AWS (arn:[^:]*:iam::)?[0-9]{12}(:root)?");
-    private static final String UNKNOWN = "its policy is known only after apply, so it cannot be reviewed";
+    public static final String UNKNOWN = "its policy is known only after apply, so it cannot be reviewed";
     private static final String UNREADABLE = "its policy is not a valid policy document";
     /** AWS takes no policy that is long enough for it. */
     private static final String TOO_MUCH =
