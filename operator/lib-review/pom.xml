@@ -41,6 +41,10 @@
       <artifactId>cel</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.holdpoint</groupId>
       <artifactId>holdpoint-core</artifactId>
       <version>${project.version}</version>

@@ -90,7 +90,7 @@ abstract class PullRequestContract extends OnForge {
         String preview = shop.status().plan.head;
         String review = shop.world.git.atServer("show", preview + ":.holdpoint/changes/agents/more-memory/REVIEW.md");
         assertThat(shop.status().reviewAt).isEqualTo(shop.page().url()).isEqualTo(shop.status().pullRequest.url);
-        assertThat(shop.comment()).contains("Waiting for approval (0 of 1)", review);
+        assertThat(shop.comment()).contains("**Waiting for approval**", review);
         assertThat(shop.page().labels())
                 .containsExactly("holdpoint/tier-" + shop.status().tier.name().toLowerCase(Locale.ROOT));
         assertThat(shop.page().reviewers())

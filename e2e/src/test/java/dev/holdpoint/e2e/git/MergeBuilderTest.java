@@ -101,7 +101,8 @@ class MergeBuilderTest {
     /** As the controller publishes it. */
     private String preview() {
         Preview preview = new Preview(DERIVED, template(), new TreeMap<>(Map.of(PAGE, DERIVED.review())));
-        CommitDraft draft = PreviewCommit.draft(changeCommit, preview, Drafts.WHEN, context.operator.signer());
+        CommitDraft draft =
+                PreviewCommit.draft(change.getSpec(), changeCommit, preview, Drafts.WHEN, context.operator.signer());
         assertThat(repository.write(draft)).isEqualTo(repository.write(draft));
         return repository.write(draft);
     }
@@ -123,6 +124,18 @@ class MergeBuilderTest {
                 DERIVED.actions(),
                 Drafts.WHEN.plus(Duration.ofDays(1)),
                 0);
+    }
+
+    @Test
+    void the_address_of_the_pull_request_stays_a_link() {
+        LinkedHashMap<String, String> trailers =
+                new LinkedHashMap<>(Map.of("Holdpoint-Pull-Request", "https://git.example/pulls/3"));
+
+        Merge merge =
+                new MergeBuilder(repository, context.operator).merge(change, changeCommit, base, trailers, Drafts.WHEN);
+
+        assertThat(((Merge.Ready) merge).draft().message())
+                .contains("Holdpoint-Pull-Request: https://git.example/pulls/3");
     }
 
     @Test

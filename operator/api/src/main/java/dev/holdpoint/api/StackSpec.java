@@ -181,6 +181,11 @@ public final class StackSpec {
             + " Diff shows the changed parts that no secret flows into. By default the whole attribute is masked.")
     public EncodedValues encodedValues;
 
+    @JsonPropertyDescription(
+            "Publishes each plan in Git as redacted JSON in the engine's format, for tools such as Conftest and"
+                    + " Checkov. Unlike the review, the file has the unchanged attributes of the resources that change.")
+    public Boolean publishPlanJson;
+
     @Size(max = 512)
     @JsonPropertyDescription("Where the stack's state was before Holdpoint, such as a file or a backend's address."
             + " While Holdpoint stores no state for the stack, it plans only a state import.")

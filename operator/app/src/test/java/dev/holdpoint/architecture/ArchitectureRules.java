@@ -83,7 +83,7 @@ final class ArchitectureRules {
         rules.put("api is data", apiIsData());
         rules.put("only wiring and commands name an adapter", adaptersAreNamedByWiring());
         rules.put("adapters do not know each other's callers", adaptersPointInward());
-        rules.put("JGit has one home", home("org.eclipse.jgit..", "git..", "cli..", "app.."));
+        rules.put("JGit has one home", jgit());
         rules.put("SSH has one home", home("org.apache.sshd..", "git.."));
         rules.put("picocli has one home", home("picocli..", "cli..", "mcp..", "app.."));
         rules.put("CEL has one home", home("dev.cel..", "review.cel.."));
@@ -249,6 +249,16 @@ final class ArchitectureRules {
 
     private ArchRule home(String library, String... homes) {
         return outside(homes).should().dependOnClassesThat().resideInAPackage(library);
+    }
+
+    /** Reviews use its line diff, which does no I/O. */
+    private ArchRule jgit() {
+        return outside("git..", "cli..", "app..")
+                .and()
+                .haveNameNotMatching(".*\\.review\\.text\\.LineDiff(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("org.eclipse.jgit..");
     }
 
     /** Our kinds extend CustomResource, so whoever reads a kind touches that one class. */

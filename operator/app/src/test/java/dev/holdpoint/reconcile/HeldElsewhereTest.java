@@ -64,7 +64,8 @@ class HeldElsewhereTest {
                                             var json,
                                             var recovery,
                                             var effects,
-                                            var lifts)
+                                            var lifts,
+                                            var attachments)
                             ? new Derived(verdict, quorum, cover, actions, imported, review, json, recovery)
                             : answer;
                 });

@@ -31,6 +31,7 @@ class PlantedSecretsTest {
         PrintStream usual = System.err;
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
         try (ShopWorld world = new ShopWorld(folder)) {
+            world.publishPlanJson();
             world.stored(new String(planted.state("l", 7), StandardCharsets.UTF_8));
             ShopAtWork shop = new ShopAtWork(world);
             shop.plan(planted.in(Corpus.bytes(plan)));
@@ -38,7 +39,7 @@ class PlantedSecretsTest {
 
             assertThat(shop.change().getStatus().phase).isEqualTo(Phase.Refused);
             String git = world.git.atServer("cat-file", "--batch-all-objects", "--batch", "--buffer");
-            assertThat(git).contains("# Refused", "Rules: ");
+            assertThat(git).contains("# Refused", "Rules: ", "planned_values");
             planted.areNotIn("Git", git);
             String objects = world.kube.readable();
             assertThat(objects).contains("/events/", "\"conditions\"");

@@ -291,7 +291,12 @@ final class ControllerObserver {
         }
         Instant when = RoundDerivation.publishedAt(sources.get());
         String expected = context.repository()
-                .write(PreviewCommit.draft(branch.standing().get().changeCommit(), preview.get(), when, operator));
+                .write(PreviewCommit.draft(
+                        context.change().getSpec(),
+                        branch.standing().get().changeCommit(),
+                        preview.get(),
+                        when,
+                        operator));
         return Optional.of(expected);
     }
 }

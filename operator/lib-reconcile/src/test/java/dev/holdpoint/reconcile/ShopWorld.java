@@ -325,6 +325,15 @@ public final class ShopWorld implements AutoCloseable {
         ports.stateStore().release(written, "a-pod", false);
     }
 
+    /** Puts a second version of the stack in force, which publishes its plans as JSON. */
+    public void publishPlanJson() {
+        InfrastructureStack stack = shop.stack(2);
+        stack.getSpec().publishPlanJson = true;
+        git.append(shop.settings(stack, "ada", "ben"));
+        stack.setMetadata(kube.client().resource(stack).require().getMetadata());
+        kube.client().resource(stack).update();
+    }
+
     /** A stored plan of round 1. */
     public InfrastructurePlan plan(InfrastructureChange change, String bytes) {
         PlanSpec spec = new PlanSpec();

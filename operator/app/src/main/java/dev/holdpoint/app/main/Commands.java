@@ -38,6 +38,7 @@ import dev.holdpoint.cli.propose.ProposeCommand;
 import dev.holdpoint.cli.recover.RecoverCommand;
 import dev.holdpoint.cli.report.ReportCommand;
 import dev.holdpoint.cli.settings.SettingsCommand;
+import dev.holdpoint.cli.show.ShowCommand;
 import dev.holdpoint.cli.state.OutputCommand;
 import dev.holdpoint.cli.state.StateCommand;
 import dev.holdpoint.mcp.McpCommand;
@@ -165,6 +166,7 @@ final class Commands {
                 "resume",
                 "Lets paused applies start.",
                 () -> new PauseCommand(UserSession.ofProcess(), false));
+        list(Group.APPROVE, "show", "Prints the review of a change, or its plan as JSON.", () -> new ShowCommand());
         list(Group.APPROVE, "why", "Says what a change is waiting for.", () -> new WhyCommand());
         list(Group.APPROVE, "console", "Serves the read-only web console.", () -> new ConsoleCommand());
 

@@ -61,9 +61,11 @@ class LeaksTest {
                 planted.areNotIn("check -o " + format + " of " + name, said.output());
             }
         }
-        planted.areNotIn(
-                "the review of " + name,
-                Cli.run(new ReviewCommand(), plan, "--state", state).output());
+        for (String format : List.of("text", "diff", "tfplan")) {
+            Cli said = Cli.run(new ReviewCommand(), plan, "--state", state, "-o", format);
+            assertThat(said.output()).containsAnyOf("aws_iam_role_policy.told", "the plan has errors");
+            planted.areNotIn("review -o " + format + " of " + name, said.output());
+        }
         planted.areNotIn(
                 "the redacted plan of " + name,
                 new String(PlanSummary.of(Corpus.model(json, Optional.empty())), StandardCharsets.UTF_8));

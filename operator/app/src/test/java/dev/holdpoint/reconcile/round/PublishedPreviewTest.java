@@ -6,6 +6,9 @@ import dev.holdpoint.api.DisposableSpec;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.show.ShowCommand;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.ports.CommitDraft;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +60,7 @@ class PublishedPreviewTest {
     @BeforeEach
     void published() {
         world = new ShopWorld(folder);
+        world.publishPlanJson();
         shop = new ShopAtWork(world);
         shop.publish();
     }
@@ -93,6 +98,7 @@ class PublishedPreviewTest {
     /** The preview as the operator would commit it, with these files. */
     private CommitDraft draft(Observation observation, SortedMap<String, byte[]> files) {
         return PreviewCommit.draft(
+                observation.context().change().getSpec(),
                 observation.standing().changeCommit(),
                 new Preview(
                         observation.preview().derived(), observation.preview().template(), files),
@@ -119,8 +125,35 @@ class PublishedPreviewTest {
         assertThat(judged(ShopAtWork.RENDERED)).isEqualTo(new PreviewCheck.Same());
     }
 
+    @Test
+    void a_clone_gets_the_plan_json_of_the_planned_commit_only() {
+        Observation observation = look(ShopAtWork.RENDERED);
+        Function<String, Cli> show = commit -> Cli.run(
+                new ShowCommand(),
+                "agents/more-memory",
+                "--plan-json",
+                "--clone",
+                world.clone.toString(),
+                "--commit",
+                commit);
+
+        assertThat(show.apply(observation.standing().base()).exit()).isEqualTo(Exit.UNAVAILABLE);
+        assertThat(observation.preview().files().get(FOLDER + "tfplan.json"))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(show.apply(observation.standing().changeCommit()).output());
+    }
+
+    @Test
+    void a_stack_that_does_not_ask_for_it_has_no_plan_json() {
+        Observation observation = look(ShopAtWork.RENDERED);
+        observation.context().settings().stack().getSpec().publishPlanJson = null;
+
+        assertThat(world.ports().rounds().derive(observation.sources()).files())
+                .containsOnlyKeys(FOLDER + "REVIEW.md", FOLDER + "plan.json", FOLDER + "APPROVE.txt");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"REVIEW.md", "plan.json", "APPROVE.txt"})
+    @ValueSource(strings = {"REVIEW.md", "plan.json", "APPROVE.txt", "tfplan.json"})
     void one_changed_byte_of_a_file_differs_and_the_file_is_named(String name) {
         Observation observation = look(ShopAtWork.RENDERED);
         SortedMap<String, byte[]> files = new TreeMap<>(observation.preview().files());
@@ -143,7 +176,7 @@ class PublishedPreviewTest {
     }
 
     @Test
-    void a_fourth_file_beside_the_three_differs() {
+    void a_file_that_was_not_derived_differs() {
         Observation observation = look(ShopAtWork.RENDERED);
         SortedMap<String, byte[]> files = new TreeMap<>(observation.preview().files());
         files.put("shop/main.tf", new byte[0]);

@@ -1,7 +1,11 @@
 package dev.holdpoint.cli.check;
 
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.review.text.CompleteDiff;
 import dev.holdpoint.review.text.PlanSummary;
+import dev.holdpoint.review.text.PublishedPlan;
 import dev.holdpoint.review.text.Review;
 import dev.holdpoint.review.text.ReviewModel;
 import java.nio.charset.StandardCharsets;
@@ -25,13 +29,16 @@ public final class ReviewCommand implements Callable<Integer> {
 
     @Option(
             names = "-o",
-            paramLabel = "text|json",
-            description = "json: the redacted plan.json that accompanies the review (default: ${DEFAULT-VALUE})")
+            paramLabel = "text|json|diff|tfplan",
+            description =
+                    "json: the redacted plan.json that accompanies the review; diff: the complete diff, however long; tfplan: the redacted plan in the engine's format (default: ${DEFAULT-VALUE})")
     private Output output = Output.text;
 
     private enum Output {
         text,
-        json
+        json,
+        diff,
+        tfplan
     }
 
     PlanOptions input() {
@@ -47,14 +54,24 @@ public final class ReviewCommand implements Callable<Integer> {
             spec.commandLine().getErr().println(e.getMessage());
             return Exit.BAD_INPUT;
         }
-        spec.commandLine()
-                .getOut()
-                .print(
-                        switch (output) {
-                            case text -> Review.of(model);
-                            case json -> new String(PlanSummary.of(model), StandardCharsets.UTF_8);
-                        });
-        spec.commandLine().getOut().flush();
-        return CheckCommand.exit(model);
+        return UserError.reported(spec, () -> {
+            spec.commandLine().getOut().print(text(model));
+            spec.commandLine().getOut().flush();
+            return CheckCommand.exit(model);
+        });
+    }
+
+    private String text(ReviewModel model) {
+        return switch (output) {
+            case text -> Review.of(model);
+            case json -> new String(PlanSummary.of(model), StandardCharsets.UTF_8);
+            case diff -> new String(CompleteDiff.of(model), StandardCharsets.UTF_8);
+            case tfplan ->
+                switch (PublishedPlan.of(model.seen(), model.redactor())) {
+                    case Parsed.Ok<byte[]>(var file) -> new String(file, StandardCharsets.UTF_8);
+                    case Parsed.Bad<byte[]>(var why) ->
+                        throw new UserError(Exit.BAD_INPUT, "cannot write " + PublishedPlan.FILE + ": " + why);
+                };
+        };
     }
 }

@@ -35,7 +35,8 @@ public record ChangeRemote(Clone local, String name) {
                                 + "; it has ended, has no branch yet, or has another name"));
     }
 
-    private Optional<String> fetch(String branch) {
+    /** The head of a branch, by its short name; empty if the remote has none. */
+    public Optional<String> fetch(String branch) {
         return fetch("refs/heads/" + branch, "refs/remotes/" + name + "/" + branch);
     }
 

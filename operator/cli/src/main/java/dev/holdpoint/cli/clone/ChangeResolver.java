@@ -54,6 +54,16 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
         return resolve(given, false, (changes, refs) -> changes);
     }
 
+    /** Like {@link #all}, but empty while the pull request has no open change. */
+    public List<ChangeName> allSoFar(String given) {
+        return find(given, false, (changes, refs) -> changes);
+    }
+
+    /** Whether the name is that of one among several changes of a pull request. */
+    public static boolean isOneOfSeveral(ChangeName change) {
+        return change.name().matches("pr-[0-9]+-[0-9]+-[-a-z0-9]+-[0-9a-f]{8}");
+    }
+
     public ChangeName one(String given) {
         return resolve(given, false, (changes, refs) -> single(changes)).getFirst();
     }
@@ -75,6 +85,16 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
     }
 
     private List<ChangeName> resolve(
+            String given, boolean ended, BiFunction<List<ChangeName>, Map<String, String>, List<ChangeName>> choice) {
+        List<ChangeName> found = find(given, ended, choice);
+        if (found.isEmpty()) {
+            throw wrong(PullRequestName.parse(given).orElseThrow() + " has no " + (ended ? "" : "open ") + "change at "
+                    + remote + ". It " + (ended ? "" : "has ended, ") + "is not planned yet, or edits no stack");
+        }
+        return found;
+    }
+
+    private List<ChangeName> find(
             String given, boolean ended, BiFunction<List<ChangeName>, Map<String, String>, List<ChangeName>> choice) {
         Optional<PullRequestName> named = PullRequestName.parse(given);
         if (named.isEmpty()) {
@@ -103,8 +123,7 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
             changes = newest(pull, recorded);
         }
         if (changes.isEmpty()) {
-            throw wrong(pull + " has no " + (ended ? "" : "open ") + "change at " + remote + ". It "
-                    + (ended ? "" : "has ended, ") + "is not planned yet, or edits no stack");
+            return changes;
         }
         List<ChangeName> chosen = choice.apply(changes, refs);
         notes.accept("Pull request " + pull.number() + " is the " + (chosen.size() == 1 ? "change " : "changes ")

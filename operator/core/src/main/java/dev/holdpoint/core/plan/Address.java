@@ -1,5 +1,7 @@
 package dev.holdpoint.core.plan;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -60,6 +62,22 @@ public final class Address {
         String plain = configured(address);
         int end = modulesEnd(plain);
         return end < 0 ? plain : plain.substring(0, Math.max(0, end - 1));
+    }
+
+    /** The parts between the dots, each with its instance key: {@code module}, {@code a["x.y"]}, {@code aws_vpc}, {@code b[0]}. */
+    public static List<String> steps(String address) {
+        List<String> steps = new ArrayList<>();
+        int start = 0;
+        int i = 0;
+        while (i < address.length()) {
+            if (address.charAt(i) == '.') {
+                steps.add(address.substring(start, i));
+                start = i + 1;
+            }
+            i = address.charAt(i) == '[' ? keyEnd(address, i + 1) : i + 1;
+        }
+        steps.add(address.substring(start));
+        return steps;
     }
 
     /** The type of the managed thing at an address; empty where the address has none. */

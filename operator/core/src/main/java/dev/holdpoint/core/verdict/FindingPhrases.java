@@ -44,7 +44,7 @@ public final class FindingPhrases {
     public static String fate(PlannedAction action) {
         List<String> causes = action.replacePaths();
         String because = causes.isEmpty()
-                ? ""
+                ? (action.isTainted() ? " because it is tainted" : "")
                 : " because " + quotedList(causes) + (causes.size() == 1 ? " changes" : " change");
         return switch (action.effect()) {
             case REPLACE_DESTROY_FIRST -> "Will be replaced (destroyed, then created)" + because + ".";

@@ -54,7 +54,7 @@ public final class ChangeMessage {
         return "Merge " + change.getSpec().stacks.getFirst() + ": " + claim(change.getSpec().title, TITLE) + "\n\n"
                 + identity(change)
                 + trailers.entrySet().stream()
-                        .map(trailer -> "\n" + trailer.getKey() + ": " + claim(trailer.getValue(), WORDS))
+                        .map(trailer -> "\n" + trailer.getKey() + ": " + printable(trailer.getValue(), WORDS))
                         .collect(Collectors.joining());
     }
 
@@ -75,8 +75,12 @@ public final class ChangeMessage {
                 };
     }
 
-    /** One printable line; characters that hide or turn text become question marks. */
     private static String claim(String text, int most) {
+        return ForgeReferences.disarm(printable(text, most));
+    }
+
+    /** One printable line; characters that hide or turn text become question marks. */
+    private static String printable(String text, int most) {
         String plain = text.codePoints()
                 .map(c -> switch (c) {
                     case '[' -> '(';
@@ -87,7 +91,7 @@ public final class ChangeMessage {
                 .limit(most)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
-        return ForgeReferences.disarm(plain.strip());
+        return plain.strip();
     }
 
     private static boolean isShown(int c) {

@@ -1,9 +1,12 @@
 package dev.holdpoint.reconcile.commits;
 
+import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.PreviewOrigin;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,14 +27,18 @@ public final class PreviewCommit {
      * @param changeCommit the commit with the edits, its only parent
      * @param when the plan was made
      */
-    public static CommitDraft draft(String changeCommit, Preview preview, Instant when, SshSigner operator) {
+    public static CommitDraft draft(
+            ChangeSpec change, String changeCommit, Preview preview, Instant when, SshSigner operator) {
         SortedMap<String, CommitDraft.FileWrite> writes = new TreeMap<>();
         preview.files().forEach((path, bytes) -> writes.put(path, new CommitDraft.FileWrite.Put(bytes, REGULAR)));
         var subject = preview.template().subject();
+        PullRequestSource pull = change.source.pullRequest;
+        PreviewOrigin origin = new PreviewOrigin(
+                change.stacks.getFirst(), pull == null ? changeCommit : pull.commit, subject.target());
         String message = "Review of " + subject.namespace() + "/" + subject.name() + ", round "
                 + preview.template().round() + "\n\nHoldpoint-Change-UID: " + subject.uid()
                 + "\nHoldpoint-Plan-SHA256: "
-                + preview.template().pins().plan().hex() + "\n";
+                + preview.template().pins().plan().hex() + "\n" + origin.trailers();
         return new CommitDraft(
                 List.of(changeCommit),
                 Optional.of(changeCommit),

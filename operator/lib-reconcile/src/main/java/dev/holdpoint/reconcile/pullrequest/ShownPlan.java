@@ -5,10 +5,9 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.text.Review;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The effects of a plan as reviewers see them: redacted, and without the round, the state's serial or any digest.
@@ -17,15 +16,11 @@ import java.util.stream.Collectors;
  * @param diff the diff blocks of its review
  */
 public record ShownPlan(String json, String diff) {
-    private static final Pattern DIFF = Pattern.compile("(?ms)^```diff\n(.*?)^```$");
 
     public static ShownPlan of(byte[] planJson, byte[] review) {
         return new ShownPlan(
                 new String(planJson, StandardCharsets.UTF_8),
-                DIFF.matcher(new String(review, StandardCharsets.UTF_8))
-                        .results()
-                        .map(block -> block.group(1))
-                        .collect(Collectors.joining()));
+                Review.diffIn(new String(review, StandardCharsets.UTF_8)));
     }
 
     /** Reads the current round's preview commit; empty if there is none. */

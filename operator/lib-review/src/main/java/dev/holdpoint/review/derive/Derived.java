@@ -28,6 +28,7 @@ import java.util.Set;
  * @param recovery the recovery points that the attestor must see before the plan is applied
  * @param effects the summary for the ledger
  * @param lifts the lifts that a refused plan lacks
+ * @param attachments further files of the preview, by name: the complete diff and the plan in the engine's format
  */
 public record Derived(
         Verdict verdict,
@@ -39,9 +40,11 @@ public record Derived(
         byte[] planJson,
         RecoveryNeeds recovery,
         OrderEffects effects,
-        List<LiftRequests.Request> lifts) {
+        List<LiftRequests.Request> lifts,
+        Map<String, byte[]> attachments) {
     public Derived {
         imported = Frozen.map(imported);
+        attachments = Frozen.map(attachments);
     }
 
     /** For an order that stores a state and applies no plan. */
@@ -54,7 +57,18 @@ public record Derived(
             byte[] review,
             byte[] planJson,
             RecoveryNeeds recovery) {
-        this(verdict, quorum, cover, actions, imported, review, planJson, recovery, OrderEffects.NONE, List.of());
+        this(
+                verdict,
+                quorum,
+                cover,
+                actions,
+                imported,
+                review,
+                planJson,
+                recovery,
+                OrderEffects.NONE,
+                List.of(),
+                Map.of());
     }
 
     /** The same for a stored state, all of whose resources count as imported. */
@@ -69,7 +83,8 @@ public record Derived(
                 planJson,
                 recovery,
                 effects.with(OrderEffects.Kind.IMPORT, addresses.stream().map(Address::type)),
-                lifts);
+                lifts,
+                attachments);
     }
 
     /** Whom the review asks. */

@@ -4,6 +4,7 @@ import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.plan.EffectCounts;
@@ -25,8 +26,10 @@ import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.StateFacts;
 import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.review.text.CompleteDiff;
 import dev.holdpoint.review.text.DataLoss;
 import dev.holdpoint.review.text.PlanSummary;
+import dev.holdpoint.review.text.PublishedPlan;
 import dev.holdpoint.review.text.Redactor;
 import dev.holdpoint.review.text.Review;
 import dev.holdpoint.review.text.ReviewModel;
@@ -39,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -236,6 +240,14 @@ public final class PlanDerivation implements Derivation {
         AutoApprovalRules.Answer standing = evidence.standing().judge(seen, verdict, evidence.settings());
         List<String> remarks = new ArrayList<>(evidence.remarks());
         remarks.addAll(standing.remarks());
+        Map<String, byte[]> attachments = new TreeMap<>();
+        if (Boolean.TRUE.equals(evidence.settings().stack().getSpec().publishPlanJson)) {
+            switch (PublishedPlan.of(seen, redactor)) {
+                case Parsed.Ok<byte[]>(var file) -> attachments.put(PublishedPlan.FILE, file);
+                case Parsed.Bad<byte[]>(var why) ->
+                    remarks.add("`" + PublishedPlan.FILE + "` is not published: " + why);
+            }
+        }
         ReviewModel model = new ReviewModel(
                 seen,
                 verdict,
@@ -245,6 +257,10 @@ public final class PlanDerivation implements Derivation {
                 Optional.of(subject),
                 place,
                 remarks);
+        Review.Published review =
+                Review.published(model.on(evidence.settings().stack().getSpec()));
+
+        review.completeDiff().ifPresent(diff -> attachments.put(CompleteDiff.FILE, diff));
         EffectCounts counts = EffectCounts.of(seen.plan());
         return new Derived(
                 verdict,
@@ -258,12 +274,13 @@ public final class PlanDerivation implements Derivation {
                         counts.forget(),
                         DataLoss.toConfirm(model)),
                 seen.plan().imported(),
-                Review.of(model.on(evidence.settings().stack().getSpec())).getBytes(StandardCharsets.UTF_8),
+                review.markdown().getBytes(StandardCharsets.UTF_8),
                 PlanSummary.of(model),
                 RecoveryNeeds.of(seen).redacted(redactor::address, redactor::identifier),
                 OrderSummary.of(seen, raw),
                 LiftRequests.of(seen, raw, name -> redactor.identifier(name).equals(name)).stream()
                         .filter(lift -> redactor.address(lift.address()).equals(lift.address()))
-                        .toList());
+                        .toList(),
+                attachments);
     }
 }

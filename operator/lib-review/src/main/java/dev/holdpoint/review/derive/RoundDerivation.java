@@ -174,6 +174,7 @@ public final class RoundDerivation {
         SortedMap<String, byte[]> files = new TreeMap<>();
         files.put(folder + "REVIEW.md", derived.review());
         files.put(folder + "plan.json", derived.planJson());
+        derived.attachments().forEach((name, bytes) -> files.put(folder + name, bytes));
         if (!sources.settings().observes()) {
             files.put(folder + "APPROVE.txt", template.render());
         }

@@ -8,7 +8,6 @@ import static dev.holdpoint.review.text.DiffLine.UNCHANGED;
 import dev.holdpoint.core.plan.ListPairing;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Excerpt;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,10 +17,7 @@ import java.util.stream.Stream;
 
 /** Renders one top-level attribute of a resource the way {@code terraform plan} does. Values must be masked already. */
 final class AttributeDiff {
-    /** Lines per attribute; rendering stops there, so a huge value costs little. */
-    static final int MOST_LINES = 200;
-
-    private static final int LONGEST_VALUE = 500;
+    private static final int LONGEST_CONTEXT = 500;
     private static final int LONGEST_KEY = 120;
     private static final int LONGEST_INLINE = 80;
 
@@ -30,8 +26,8 @@ final class AttributeDiff {
 
     private final Redactor redactor;
     private final Set<String> causes;
-    private final List<DiffLine> lines = new ArrayList<>();
-    private boolean cut;
+    private final DiffDetail detail;
+    private final DiffLines lines;
 
     /** Whether every unmarked new value is known to be public. */
     private final boolean exactMarks;
@@ -58,30 +54,40 @@ final class AttributeDiff {
         }
     }
 
-    private AttributeDiff(Redactor redactor, Set<String> causes, boolean exactMarks) {
+    private AttributeDiff(Redactor redactor, Set<String> causes, DiffDetail detail, boolean exactMarks) {
         this.exactMarks = exactMarks;
         this.redactor = redactor;
         this.causes = causes;
+        this.detail = detail;
+        this.lines = new DiffLines(detail);
     }
 
     /** @param causes paths that force a replacement */
-    static List<DiffLine> of(
-            String name, Value before, Value after, boolean access, Set<String> causes, Redactor redactor) {
-        return new AttributeDiff(redactor, causes, false).render(name, before, after, access);
+    static DiffLines of(
+            String name,
+            Value before,
+            Value after,
+            boolean access,
+            Set<String> causes,
+            Redactor redactor,
+            DiffDetail detail) {
+        return new AttributeDiff(redactor, causes, detail, false).render(name, before, after, access);
     }
 
     /** For a sensitive document that is shown in part. */
-    static List<DiffLine> of(
-            String name, EncodedDocument.Sides sides, boolean access, Set<String> causes, Redactor redactor) {
-        return new AttributeDiff(redactor.withoutTaint(), causes, true)
+    static DiffLines of(
+            String name,
+            EncodedDocument.Sides sides,
+            boolean access,
+            Set<String> causes,
+            Redactor redactor,
+            DiffDetail detail) {
+        return new AttributeDiff(redactor.withoutTaint(), causes, detail, true)
                 .render(name, redactor.masked(sides.before()), redactor.masked(sides.after()), access);
     }
 
-    private List<DiffLine> render(String name, Value before, Value after, boolean access) {
+    private DiffLines render(String name, Value before, Value after, boolean access) {
         value(new Place(name, name, 1, access), before, after);
-        if (cut) {
-            lines.add(DiffLine.comment(1, "cut here; the rest is in plan.json"));
-        }
         return lines;
     }
 
@@ -104,13 +110,13 @@ final class AttributeDiff {
     }
 
     private void value(Place at, Value before, Value after) {
-        if (cut) {
+        if (lines.isFull()) {
             return;
         }
         if (after instanceof Value.Secret || (before instanceof Value.Secret && !exactMarks)) {
             leaf(at, masked(before), masked(after)); // the mark may be missing on one side
         } else if (before.equals(after) && isBrief(after)) {
-            add(UNCHANGED, at, redactor.show(after, LONGEST_VALUE));
+            add(UNCHANGED, at, redactor.show(after, LONGEST_CONTEXT));
         } else if (both(Value.Fields.class, before, after)) {
             object(at, before, after, false);
         } else if (both(Value.Many.class, before, after)) {
@@ -118,7 +124,9 @@ final class AttributeDiff {
         } else if (!(isScalar(before) && isScalar(after)) && !(after instanceof Value.Unknown)) {
             value(at, before, Value.nothing());
             value(at, Value.nothing(), after);
-        } else if (!text(at, before, after)) {
+        } else if (isText(at, before, after)) {
+            text(at, before, after);
+        } else {
             leaf(at, before, after);
         }
     }
@@ -138,20 +146,27 @@ final class AttributeDiff {
 
     private void leaf(Place at, Value before, Value after) {
         char sign = sign(before, after);
-        String shown = sign == CHANGED ? show(before) + " -> " + show(after) : show(sign == ADDED ? after : before);
+        String old = show(before);
+        String now = show(after);
+        String shown = sign == CHANGED ? old + " -> " + now : lines.fit(sign == ADDED ? now : old);
         boolean cause = causes.stream().anyMatch(path -> (path + ".").startsWith(at.path() + "."));
         String end = comma(at) + (cause ? " # forces replacement" : "");
         if (sign == CHANGED && shown.length() > LONGEST_INLINE) {
             // On one line the new value would be scrolled out of sight.
-            add(REMOVED, at, show(before) + comma(at));
-            add(ADDED, at, show(after) + end);
+            add(REMOVED, at, lines.fit(old, now) + comma(at));
+            add(ADDED, at, lines.fit(now, old) + end);
         } else {
             add(sign, at, shown + end);
         }
     }
 
     private String show(Value value) {
-        return value instanceof Value.Unknown ? "(known after apply)" : redactor.show(value, LONGEST_VALUE);
+        if (value instanceof Value.Text(var text) && !TextChange.isMultiLine(value)) {
+            return text.length() <= WithheldText.LONGEST
+                    ? "\"" + redactor.string(text) + "\""
+                    : "(text of " + text.length() + " characters, " + WithheldText.TOO_LONG.words() + ")";
+        }
+        return value instanceof Value.Unknown ? "(known after apply)" : redactor.show(value, LONGEST_CONTEXT);
     }
 
     private void object(Place at, Value before, Value after, boolean block) {
@@ -164,7 +179,7 @@ final class AttributeDiff {
         }
         if (block) {
             String list = at.path().substring(0, at.path().lastIndexOf('.'));
-            add(new DiffLine(sign, at.depth(), "", key(at) + " {" + forces(at.path(), list)));
+            lines.add(new DiffLine(sign, at.depth(), "", key(at) + " {" + forces(at.path(), list)));
         } else {
             add(sign, at, "{" + forces(at.path()));
         }
@@ -174,15 +189,17 @@ final class AttributeDiff {
         for (String name : names) {
             Value was = old.getOrDefault(name, Value.nothing());
             Value is = now.getOrDefault(name, Value.nothing());
-            // An empty object can grant access by being there, as in `everyone = {}`.
-            boolean marker = at.access() && !was.equals(is) && both(Value.Fields.class, was, is);
+            // An empty value can have a meaning by being there, as in `everyone = {}` or a tag without a value.
+            boolean marker = !was.equals(is)
+                    && ((at.access() && both(Value.Fields.class, was, is))
+                            || (!block && (was instanceof Value.Text || is instanceof Value.Text)));
             if (differs(was, is) || marker || (isBrief(is) && (at.access() || ListPairing.IDENTITY.contains(name)))) {
                 value(at.field(name), was, is);
             } else if (!is.isEmpty()) {
                 hidden++;
             }
         }
-        hidden(at, hidden, "attribute");
+        lines.addHidden(at.depth() + 1, hidden, "attribute");
         close(sign, at, block ? "}" : "}" + comma(at));
     }
 
@@ -205,10 +222,10 @@ final class AttributeDiff {
             Value was = secret ? masked(pair.old(old)) : pair.old(old);
             Value is = secret ? masked(pair.now(now)) : pair.now(now);
             Place element = at.element(pair.position());
-            if (cut) {
+            if (lines.isFull()) {
                 return;
             } else if (was.equals(is) && isScalar(is) && now.size() <= SHORT_LIST) {
-                add(UNCHANGED, element, show(is) + ",");
+                add(UNCHANGED, element, Excerpt.marked(show(is), LONGEST_CONTEXT) + ",");
             } else if (was.equals(is)) {
                 hidden++;
             } else if (blocks) {
@@ -221,15 +238,15 @@ final class AttributeDiff {
             }
         }
         if (blocks) {
-            hidden(new Place(at.path(), "", at.depth() - 1, false), hidden, key(at) + " block");
+            lines.addHidden(at.depth(), hidden, key(at) + " block");
         } else {
-            hidden(at, hidden, "element");
+            lines.addHidden(at.depth() + 1, hidden, "element");
             close(sign, at, "]" + comma(at));
         }
     }
 
     private static boolean isOneLine(Value value) {
-        return value.plain().filter(text -> text.indexOf('\n') < 0).isPresent();
+        return value.plain().isPresent() && !TextChange.isMultiLine(value);
     }
 
     private boolean isInline(Value list) {
@@ -239,25 +256,39 @@ final class AttributeDiff {
                 && items.stream().mapToInt(item -> show(item).length() + 2).sum() <= LONGEST_INLINE;
     }
 
-    /** A text of several lines, by the document in it or by its lines; false if neither may be shown. */
-    private boolean text(Place at, Value before, Value after) {
-        if (sign(before, after) != CHANGED && !at.access()) {
-            return false;
-        }
+    /** A text that is only removed would stay in Git for good, so its lines are shown only if it granted access. */
+    private static boolean isText(Place at, Value before, Value after) {
+        return TextChange.isMultiLine(after)
+                || (TextChange.isMultiLine(before)
+                        && (after.isEmpty() ? at.access() : after.plain().isPresent()));
+    }
+
+    /** A text of several lines: by the document in it if that tells the whole change, and otherwise by its lines. */
+    private void text(Place at, Value before, Value after) {
         Optional<TextChange.Documents> documents = TextChange.documents(at.path(), before, after, redactor);
-        documents.ifPresent(inside -> value(at, inside.before(), inside.after()));
         if (documents.filter(TextChange.Documents::complete).isPresent()) {
-            return true;
+            value(at, documents.get().before(), documents.get().after());
+            return;
         }
         Optional<TextChange.Lines> changed = TextChange.changedLines(at.path(), before, after, redactor);
-        changed.ifPresent(text -> {
-            add(sign(before, after), at, "<<-EOT" + forces(at.path()));
-            text.removed().forEach(line -> add(REMOVED, at.element(0), Excerpt.marked(line, LONGEST_VALUE)));
-            text.added().forEach(line -> add(ADDED, at.element(0), Excerpt.marked(line, LONGEST_VALUE)));
-            hidden(at, text.unchanged(), "line");
-            close(sign(before, after), at, "EOT");
-        });
-        return changed.isPresent();
+        if (changed.isEmpty()) {
+            documents.ifPresentOrElse(
+                    inside -> value(at, inside.before(), inside.after()), () -> leaf(at, before, after));
+            String why = TextChange.withheld(at.path(), before, after, redactor)
+                    .map(WithheldText::words)
+                    .orElse("only masked text or line endings change");
+            lines.add(DiffLine.comment(
+                    at.depth(), (documents.isPresent() ? "comments and YAML tags" : "lines") + " not shown: " + why));
+            return;
+        }
+        boolean script = WithheldText.ofWhole(at.path(), after.plain().orElse(""), redactor)
+                .isPresent();
+        add(sign(before, after), at, "<<-EOT" + forces(at.path()));
+        lines.addHunks(changed.get().hunks(), script ? 0 : detail.contextLines(), at.depth() + 1);
+        if (changed.get().masksChange()) {
+            lines.add(DiffLine.comment(at.depth() + 1, "masked text changes too"));
+        }
+        close(sign(before, after), at, "EOT");
     }
 
     private String forces(String... paths) {
@@ -268,14 +299,8 @@ final class AttributeDiff {
         return at.name().isEmpty() ? "," : "";
     }
 
-    private void hidden(Place at, int count, String noun) {
-        if (count > 0) {
-            add(DiffLine.comment(at.depth() + 1, count + " unchanged " + noun + (count == 1 ? "" : "s") + " hidden"));
-        }
-    }
-
     private void close(char sign, Place at, String text) {
-        add(new DiffLine(sign == CHANGED ? UNCHANGED : sign, at.depth(), "", text));
+        lines.add(new DiffLine(sign == CHANGED ? UNCHANGED : sign, at.depth(), "", text));
     }
 
     private String key(Place at) {
@@ -283,13 +308,6 @@ final class AttributeDiff {
     }
 
     private void add(char sign, Place at, String text) {
-        add(new DiffLine(sign, at.depth(), cut ? "" : key(at), text));
-    }
-
-    private void add(DiffLine line) {
-        cut |= lines.size() >= MOST_LINES;
-        if (!cut) {
-            lines.add(line);
-        }
+        lines.add(new DiffLine(sign, at.depth(), lines.isFull() ? "" : key(at), text));
     }
 }

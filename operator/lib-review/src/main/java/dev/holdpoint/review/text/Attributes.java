@@ -47,13 +47,26 @@ record Attributes(List<Supplier<Row>> all) {
             if (one.after() instanceof Value.Unknown && !cause && action.effect() != Effect.UPDATE) {
                 continue;
             }
-            boolean secret = one.before() instanceof Value.Secret || one.after() instanceof Value.Secret;
-            rows.add(() -> new Row(
-                    redactor.name(one.path()),
-                    show(one.path(), one.before(), one.after(), secret, redactor),
-                    show(one.path(), one.after(), one.before(), secret, redactor)));
+            rows.add(() -> {
+                boolean secret = one.before() instanceof Value.Secret
+                        || one.after() instanceof Value.Secret
+                        || isBesideSecret(one.path(), before)
+                        || isBesideSecret(one.path(), after);
+                return new Row(
+                        redactor.name(one.path()),
+                        show(one.path(), one.before(), one.after(), secret, redactor),
+                        show(one.path(), one.after(), one.before(), secret, redactor));
+            });
         }
         return new Attributes(List.copyOf(rows));
+    }
+
+    /** Whether the path is that of an element of a list with a secret in it, which may have had any position before. */
+    private static boolean isBesideSecret(String path, Value resource) {
+        return path.matches("(?s).*\\.[0-9]+")
+                && resource.at(path.replaceAll("\\.[0-9]+(?=\\.|$)", "")).stream()
+                        .anyMatch(list -> list instanceof Value.Many(var items)
+                                && items.stream().anyMatch(Value.Secret.class::isInstance));
     }
 
     private static List<Supplier<Row>> inPart(String name, EncodedDocument.Sides sides, Redactor redactor) {

@@ -1,99 +1,106 @@
 package dev.holdpoint.review.text;
 
-import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.plan.OutputChange;
-import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.core.verdict.Finding;
-import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.digest.Sha256;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
-/** The review's {@code diff} block: resources in falling order of risk, then outputs, then the collapsed attributes. */
-final class ChangesSection {
+/**
+ * The review's {@code diff} block, and the collapsed attributes below it.
+ *
+ * @param complete the {@link CompleteDiff}, if the section links to it
+ */
+record ChangesSection(String markdown, Optional<byte[]> complete) {
     static final String HEADING = "\n### Changes\n";
 
-    /** Kept free for the heading, the fences and the counts of what is not shown. */
-    private static final int FRAME = 500;
+    private static final String SHORTENED = "\n**This diff is shortened.** ";
+    private static final String LINK = SHORTENED + "Read [the complete diff](";
+    /** Kept free for the heading, the link, the fences and the counts of what is not shown. */
+    private static final int FRAME = 800;
 
-    private static final int MOST_OUTPUTS = 15;
-
-    private ChangesSection() {}
+    /** @param rest what follows the first block */
+    private record Draft(List<String> shown, String rest, boolean cut) {}
 
     /** @param room characters that the section may take */
-    static String of(ReviewModel model, int room) {
-        Set<String> flagged =
-                model.verdict().findings().stream().map(Finding::address).collect(Collectors.toSet());
-        List<ClassifiedChange> resources = byRisk(model, flagged);
-        String outputs = outputs(model, room / 4);
-        int left = room - FRAME - outputs.length();
+    static ChangesSection of(ReviewModel model, int room) {
+        DiffEntries entries = new DiffEntries(model);
+        Draft draft = draft(entries, DiffDetail.WITH_CONTEXT, room);
+        if (draft.cut()) {
+            draft = draft(entries, DiffDetail.COMPACT, room);
+        }
+        String body = fence(draft.shown()) + draft.rest();
+        if (!draft.cut()) {
+            return new ChangesSection(body.isEmpty() ? "" : HEADING + body, Optional.empty());
+        }
+        if (model.subject().flatMap(Subject::plan).isEmpty()) {
+            return new ChangesSection(
+                    HEADING + SHORTENED + "`holdpoint review -o diff` prints all of it.\n" + body, Optional.empty());
+        }
+        // Signatures cover the review, and a click covers its diff blocks. The digest extends both to the file.
+        byte[] complete = CompleteDiff.of(model);
+        List<String> shown = new ArrayList<>(draft.shown());
+        shown.add("  # SHA-256 of " + CompleteDiff.FILE + ": "
+                + Sha256.of(complete).hex() + "\n");
+        return new ChangesSection(
+                HEADING + LINK + CompleteDiff.FILE + ").\n" + fence(shown) + draft.rest(), Optional.of(complete));
+    }
+
+    /** A review for a comment, where a relative link would lead nowhere. */
+    static String withAbsoluteLink(String review, String reviewUrl) {
+        return review.replace(
+                LINK + CompleteDiff.FILE,
+                LINK + reviewUrl.substring(0, reviewUrl.lastIndexOf('/') + 1) + CompleteDiff.FILE);
+    }
+
+    private static Draft draft(DiffEntries entries, DiffDetail detail, int room) {
+        List<String> allOutputs = entries.outputs();
+        List<String> outputs = fitting(allOutputs, room / 10);
+        int left = room - FRAME - String.join("", outputs).length();
+        boolean cut = false;
         List<String> shown = new ArrayList<>();
         List<String> collapsed = new ArrayList<>();
-        for (ClassifiedChange one : resources) {
-            ResourceDiff diff = ResourceDiff.of(one, isFlagged(one, flagged, model), model);
+        while (shown.size() < entries.resourceCount()) {
+            ResourceDiff diff = entries.resource(shown.size(), detail);
             if (diff.shown().length() >= left) {
                 break;
             }
             left -= diff.shown().length() + 1;
+            cut |= diff.cut();
             shown.add(diff.shown());
             if (!diff.collapsed().isEmpty()) {
                 collapsed.add(diff.collapsed());
             }
         }
         String more =
-                shown.size() < resources.size() ? LimitedPage.shownOf(shown.size(), resources.size(), "resources") : "";
+                shownOf(shown, entries.resourceCount(), "resources") + shownOf(outputs, allOutputs.size(), "outputs");
         if (!outputs.isEmpty()) {
-            shown.add(outputs);
+            shown.add(DiffEntries.OUTPUTS + String.join("", outputs));
         }
-        return resources.isEmpty() && shown.isEmpty() ? "" : HEADING + fence(shown) + more + details(collapsed, left);
+        List<String> others = fitting(collapsed, left);
+        String details = collapsed.isEmpty()
+                ? ""
+                : LimitedPage.details(
+                        "Other attributes", fence(others) + shownOf(others, collapsed.size(), "resources"));
+        return new Draft(shown, more + details, cut || !more.isEmpty() || others.size() < collapsed.size());
     }
 
-    private static List<ClassifiedChange> byRisk(ReviewModel model, Set<String> flagged) {
-        return model.seen().classified().stream()
-                .sorted(Comparator.comparing((ClassifiedChange one) -> !isFlagged(one, flagged, model))
-                        .thenComparingInt(one -> one.lost() ? 0 : one.judgedAs() == Effect.CREATE ? 2 : 1)
-                        .thenComparing(one -> one.facts().holds())
-                        .thenComparing(one -> one.action().address()))
-                .toList();
-    }
-
-    private static boolean isFlagged(ClassifiedChange one, Set<String> flagged, ReviewModel model) {
-        return flagged.contains(model.redactor().address(one.action().address()));
-    }
-
-    private static String outputs(ReviewModel model, int room) {
-        List<OutputChange> outputs = model.plan().outputs();
-        StringBuilder out = new StringBuilder();
+    private static List<String> fitting(List<String> parts, int room) {
         int count = 0;
-        for (; count < Math.min(MOST_OUTPUTS, outputs.size()) && out.length() < room; count++) {
-            String name = MarkdownText.line(
-                    model.redactor().ownSentence(outputs.get(count).name()));
-            out.append(ResourceDiff.sign(outputs.get(count).effect()))
-                    .append(" output \"")
-                    .append(Excerpt.marked(name, 100))
-                    .append("\"\n");
+        int left = room;
+        while (count < parts.size() && parts.get(count).length() < left) {
+            left -= parts.get(count++).length() + 1;
         }
-        if (count < outputs.size()) {
-            out.append("  # (").append(outputs.size() - count).append(" more in plan.json)\n");
-        }
-        return outputs.isEmpty() ? "" : "  # Changes to outputs (values are never shown)\n" + out;
+        return parts.subList(0, count);
     }
 
-    private static String details(List<String> collapsed, int room) {
-        List<String> fitting = new ArrayList<>();
-        int left = room;
-        for (String resource : collapsed) {
-            left -= resource.length() + 1;
-            if (left >= 0) {
-                fitting.add(resource);
-            }
-        }
-        String more = fitting.size() < collapsed.size()
-                ? LimitedPage.shownOf(fitting.size(), collapsed.size(), "resources")
-                : "";
-        return collapsed.isEmpty() ? "" : LimitedPage.details("Other attributes", fence(fitting) + more);
+    private static String shownOf(List<String> shown, int all, String what) {
+        return shown.size() < all ? "\n**" + shown.size() + " of " + all + " " + what + " shown**.\n" : "";
+    }
+
+    /** Whether the section of a review omits anything. */
+    static boolean isShortened(String section) {
+        // The second form is that of preview format 13, which the comments of ended changes still have.
+        return section.contains(SHORTENED) || LimitedPage.isCut(section);
     }
 
     private static String fence(List<String> parts) {

@@ -1,7 +1,10 @@
 package dev.holdpoint.review.text;
 
+import dev.holdpoint.core.plan.Marks;
+import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +39,32 @@ final class CloudName {
 
     /** Empty where the id would be masked, or can be the secret itself, as that of a {@code random_string} or a token is. */
     static Optional<Value> id(ClassifiedChange one, Redactor redactor) {
-        String type = one.action().type();
-        return type.startsWith("random_") || one.facts().traits().credential() || Patterns.secretName(type)
+        return hasSecretId(one)
                 ? Optional.empty()
                 : first(one, Stream.of("id"))
                         .filter(id -> id.plain()
                                 .filter(text -> text.length() <= LONGEST_ID
                                         && redactor.string(text).equals(text))
                                 .isPresent());
+    }
+
+    static boolean isName(ClassifiedChange one, String attribute) {
+        return attribute.equals("name") || one.facts().identity().contains(attribute);
+    }
+
+    static boolean hasSecretId(ClassifiedChange one) {
+        String type = one.action().type();
+        return type.startsWith("random_") || one.facts().traits().credential() || Patterns.secretName(type);
+    }
+
+    /** The id or identity of an import, marked as sensitive where it is a secret of the resource, or can be one. */
+    static Value importId(ClassifiedChange one) {
+        PlannedAction action = one.action();
+        Value id = action.importId();
+        boolean marked = Stream.of(action.before(), action.after())
+                .anyMatch(side -> !Collections.disjoint(Marks.secrets(side), NestedJson.scalars(id)));
+        boolean arn = id.plain().filter(text -> text.startsWith("arn:")).isPresent();
+        return marked || (hasSecretId(one) && !arn) ? new Value.Secret(id) : id;
     }
 
     /** The part of an attribute that names the resource, such as the tag {@code Name}; nothing if it has none. */

@@ -72,7 +72,8 @@ final class Patterns {
     private static final Pattern IMAGE_DIGEST = Pattern.compile("@sha256:[0-9a-f]{64}");
     /** Names that AWS gives to things of its own; random, but no secret. */
     private static final Pattern CLOUD_ID = Pattern.compile(
-            "(?:acl|ami|eipalloc|eni|i|igw|lt|nat|rtb|sg|snap|subnet|tgw|vol|vpc|vpce)" + "-[0-9a-f]{8,17}");
+            "(?:acl|ami|eipalloc|eni|i|igw|lt|nat|rtb|sg|snap|subnet|tgw|vol|vpc|vpce)" + "-[0-9a-f]{8,17}"
+                    + "|(?:targetgroup|(?:loadbalancer|listener|listener-rule)/(?:app|net|gwy))/[A-Za-z0-9-]{1,32}(?:/[0-9a-f]{16}){1,3}");
 
     /** An image that is tagged with a Git commit. */
     private static final Pattern IMAGE_OF_COMMIT =

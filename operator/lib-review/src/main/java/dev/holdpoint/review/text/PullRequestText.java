@@ -102,7 +102,10 @@ public final class PullRequestText {
      * @param limit the most characters
      */
     public String comment(String note, Optional<String> review, String fullReview, String diff, int limit) {
-        String top = marker() + firstLine(fullReview) + state.branchRules() + state.details();
+        String top = marker()
+                + firstLine(fullReview, review.isPresent() && !state.hasEnded())
+                + state.branchRules()
+                + state.details();
         String head = top + progress(note, review.isPresent(), diff, limit - top.length());
         if (review.isEmpty()) {
             return MarkdownCut.fit(
@@ -113,18 +116,25 @@ public final class PullRequestText {
         // The review opens with a call to approve, which is outdated once the change has ended.
         head += (state.hasEnded() ? LimitedPage.detailsStart(AS_REVIEWED) : "") + "\n" + REVIEW_MARKER + "\n";
         String tail = END_OF_REVIEW + (state.hasEnded() ? "\n</details>\n" : StagingText.howToSkip(change));
-        return head + fit(review.get(), fullReview, limit - head.length() - tail.length()) + tail;
+        String linked = ChangesSection.withAbsoluteLink(review.get(), fullReview);
+        return head
+                + fit(
+                        state.hasEnded() ? ReviewParts.of(linked).withoutApproval() : linked,
+                        fullReview,
+                        limit - head.length() - tail.length())
+                + tail;
     }
 
-    private String firstLine(String fullReview) {
-        PullRequestSource source = change.getSpec().source.pullRequest;
-        return "**" + summary() + "** · "
-                + (source == null
-                        ? ""
-                        : "stack " + MarkdownText.code(change.getSpec().stacks.getFirst()) + " at " + source.commit
-                                + " · ")
-                + "round " + status.round + state.facts() + (fullReview.isEmpty() ? "" : " · " + link(fullReview))
-                + "\n";
+    /** @param aboveReview whether an unfolded review follows, which names the stack, the round and the required approvals */
+    private String firstLine(String fullReview, boolean aboveReview) {
+        Optional<String> commit =
+                Optional.ofNullable(change.getSpec().source.pullRequest).map(source -> source.commit);
+        String stack = MarkdownText.code(change.getSpec().stacks.getFirst());
+        String place = aboveReview
+                ? commit.map(id -> " · commit " + id).orElse("")
+                : commit.map(id -> " · stack " + stack + " at " + id).orElse("") + " · round " + status.round;
+        return "**" + (aboveReview ? state.summaryAboveReview() : summary()) + "**" + place + state.facts()
+                + (fullReview.isEmpty() ? "" : " · " + link(fullReview)) + "\n";
     }
 
     static String link(String fullReview) {

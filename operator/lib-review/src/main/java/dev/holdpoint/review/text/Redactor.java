@@ -1,6 +1,7 @@
 package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.Phrases;
 import dev.holdpoint.core.plan.Plan;
@@ -122,7 +123,7 @@ public final class Redactor {
             action.previousAddress().ifPresent(changed::add);
             redactor.noteShort(action);
         }
-        plan.actions().forEach(redactor::noteName);
+        plan.actions().forEach(redactor::noteShownKeys);
         changed.addAll(plan.prior());
         // The longest first, so that hidden keys are counted in the same order each time.
         changed.stream()
@@ -192,16 +193,22 @@ public final class Redactor {
                         .add(secret));
     }
 
-    /** A key that is also the resource's name is no secret if the diff shows that name. */
-    private void noteName(PlannedAction action) {
-        if (action.address().contains("[\"")
-                && action.after() instanceof Value.Fields(var fields)
-                && fields.get("name") instanceof Value.Text(var name)
-                && Address.keys(action.address()).contains(name)
-                && !shortOnes.getOrDefault(action.address(), Set.of()).contains(name)
-                && string(name).equals(name)) {
-            knownKeys.addAll(Set.of(name));
+    /** A key is no secret if the diff shows it in clear: as the resource's name, or as an attribute of a new resource. */
+    private void noteShownKeys(PlannedAction action) {
+        if (!action.address().contains("[\"") || !(action.after() instanceof Value.Fields(var fields))) {
+            return;
         }
+        Set<String> keys = Address.keys(action.address());
+        fields.forEach((name, value) -> {
+            if ((name.equals("name") || action.effect() == Effect.CREATE)
+                    && value instanceof Value.Text(var text)
+                    && keys.contains(text)
+                    && !NamedSecrets.isSecret(fields, name)
+                    && !shortOnes.getOrDefault(action.address(), Set.of()).contains(text)
+                    && string(text).equals(text)) {
+                knownKeys.addAll(Set.of(text));
+            }
+        });
     }
 
     /** An address. Its names are in Git, so they are never masked. Only the instance keys in {@link PublicKeys} are shown. */
@@ -351,25 +358,10 @@ public final class Redactor {
     }
 
     private Value fields(Map<String, Value> entries) {
-        boolean namedSecret = named(entries, "name") || named(entries, "key") || named(entries, "Name");
         Map<String, Value> out = new TreeMap<>();
-        entries.forEach((name, item) -> {
-            boolean pairValue = namedSecret && (name.equals("value") || name.equals("Value"));
-            boolean hide = (Patterns.secretName(name) || pairValue) && !flag(item) && !item.isEmpty();
-            out.put(name, hide ? new Value.Secret(item) : masked(item));
-        });
+        entries.forEach((name, item) ->
+                out.put(name, NamedSecrets.isSecret(entries, name) ? new Value.Secret(item) : masked(item)));
         return Value.Fields.of(out);
-    }
-
-    private static boolean named(Map<String, Value> entries, String key) {
-        return Optional.ofNullable(entries.get(key))
-                .flatMap(Value::plain)
-                .filter(Patterns::secretName)
-                .isPresent();
-    }
-
-    private static boolean flag(Value value) {
-        return value instanceof Value.Flag || value instanceof Value.Unknown;
     }
 
     /** One value as one short text. */

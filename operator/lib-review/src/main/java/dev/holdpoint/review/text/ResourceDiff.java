@@ -19,23 +19,23 @@ import java.util.TreeSet;
  *
  * @param shown the resource with every attribute that a reviewer must see
  * @param collapsed the same resource with its other attributes, for a {@code <details>} block; empty if there are none
+ * @param cut whether a part of the change is omitted for lack of room
  */
-record ResourceDiff(String shown, String collapsed) {
-    /** Lines of ordinary attributes that are shown before the rest is collapsed. */
+record ResourceDiff(String shown, String collapsed, boolean cut) {
+    /** Lines of a new resource's ordinary attributes that are shown before the rest is collapsed. */
     private static final int LINES_OF_NEW = 6;
-
-    private static final int LINES_OF_CHANGED = 40;
 
     /** Characters of one resource, in both blocks together. */
     private static final int MOST_CHARACTERS = 16_000;
 
-    private static final int LONGEST_ADDRESS = 300;
-
     /** @param flagged whether a finding is about this resource; then nothing is collapsed */
-    static ResourceDiff of(ClassifiedChange one, boolean flagged, ReviewModel model) {
-        Selection attributes = new Selection(one, flagged, model);
+    static ResourceDiff of(ClassifiedChange one, boolean flagged, ReviewModel model, DiffDetail detail) {
+        String header = ResourceHeader.of(one, model);
+        if (one.action().effect() == Effect.NOOP) {
+            return new ResourceDiff(header, "", false);
+        }
+        Selection attributes = new Selection(one, flagged, model, detail);
         attributes.select();
-        String header = header(one, model);
         String opening = opening(one.action());
         String end = one.action().effect() == Effect.CREATE
                 ? "+ }\n"
@@ -44,46 +44,19 @@ record ResourceDiff(String shown, String collapsed) {
                 header + opening + DiffLine.print(attributes.shown()) + end,
                 attributes.collapsed.isEmpty()
                         ? ""
-                        : "  # " + address(one.action().address(), model.redactor()) + "\n" + opening
-                                + DiffLine.print(flat(attributes.collapsed)) + end);
-    }
-
-    private static String header(ClassifiedChange one, ReviewModel model) {
-        Redactor redactor = model.redactor();
-        PlannedAction action = one.action();
-        boolean requested =
-                model.seen().intent().filter(intent -> intent.requests(action)).isPresent();
-        String what = switch (action.effect()) {
-            case CREATE -> "will be created";
-            case UPDATE -> "will be updated in-place";
-            case REPLACE_DESTROY_FIRST, REPLACE_CREATE_FIRST ->
-                (requested ? "will be replaced, as requested" : "must be replaced")
-                        + (one.renewed() ? " (by a new version)" : "");
-            case DELETE -> "will be destroyed";
-            case DEPOSED_DELETE -> "(deposed object) will be destroyed";
-            case FORGET -> "will be removed from the state, but will not be destroyed";
-            case IMPORT -> "will be imported";
-            case MOVE -> "is the new address";
-            case RUN -> "will be invoked";
-            case UNKNOWN -> "has an action that this version of Holdpoint does not know";
-            case READ, OPEN, NOOP -> "does not change";
-        };
-        String address = address(action.address(), redactor);
-        String previous =
-                action.previousAddress().map(old -> address(old, redactor)).orElse("");
-        if (action.effect() == Effect.MOVE) {
-            return "  # " + previous + " has moved to " + address + "\n";
-        }
-        return "  # " + address + " " + what + "\n"
-                + (action.moves() ? "  # (moved from " + previous + ")\n" : "")
-                + (action.importing() && action.effect() != Effect.IMPORT ? "  # (imported first)\n" : "");
+                        : "  # " + ResourceHeader.address(one.action().address(), model.redactor()) + "\n" + opening
+                                + DiffLine.print(flat(attributes.collapsed)) + end,
+                attributes.shortened || attributes.omitted > 0);
     }
 
     private static String opening(PlannedAction action) {
         String place = Address.configured(action.address());
         String names = "\"" + action.type() + "\" \"" + place.substring(place.lastIndexOf('.') + 1) + "\"";
-        return sign(action.effect()) + (action.effect() == Effect.RUN ? " action " : " resource ")
-                + Excerpt.marked(MarkdownText.line(names), LONGEST_ADDRESS) + " {\n";
+        return sign(action.effect())
+                + (action.effect() == Effect.RUN
+                        ? " action "
+                        : action.effect() == Effect.READ ? " data " : " resource ")
+                + Excerpt.marked(MarkdownText.line(names), ResourceHeader.LONGEST_ADDRESS) + " {\n";
     }
 
     /** Terraform's symbol for an effect, but {@code !} for {@code ~}, which forges do not colour. */
@@ -95,12 +68,9 @@ record ResourceDiff(String shown, String collapsed) {
             case REPLACE_CREATE_FIRST -> "+/-";
             case UPDATE, RUN, UNKNOWN -> "!";
             case FORGET -> ".";
-            case IMPORT, MOVE, READ, OPEN, NOOP -> " ";
+            case READ -> "<=";
+            case IMPORT, MOVE, OPEN, NOOP -> " ";
         };
-    }
-
-    private static String address(String address, Redactor redactor) {
-        return Excerpt.marked(MarkdownText.line(redactor.address(address)), LONGEST_ADDRESS);
     }
 
     private static List<DiffLine> flat(Map<String, List<DiffLine>> attributes) {
@@ -111,6 +81,8 @@ record ResourceDiff(String shown, String collapsed) {
     private static final class Selection {
         private final ClassifiedChange one;
         private final boolean flagged;
+        private final DiffDetail detail;
+        private final int mostCharacters;
         private final Redactor redactor;
         private final KeyAttributes keys;
         private final Map<String, EncodedDocument.Sides> inPart;
@@ -124,9 +96,12 @@ record ResourceDiff(String shown, String collapsed) {
         private int computed;
         private int unchanged;
         private int omitted;
+        private boolean shortened;
 
-        Selection(ClassifiedChange one, boolean flagged, ReviewModel model) {
+        Selection(ClassifiedChange one, boolean flagged, ReviewModel model, DiffDetail detail) {
             this.one = one;
+            this.detail = detail;
+            mostCharacters = detail.limit(MOST_CHARACTERS);
             this.flagged = flagged;
             redactor = model.redactor();
             keys = new KeyAttributes(one.facts());
@@ -203,7 +178,10 @@ record ResourceDiff(String shown, String collapsed) {
                         || (keys.isAccess(name) && !one.facts().holds().stateful())) {
                     put(visible, name, render(name));
                 } else if (!label.isEmpty()) {
-                    put(visible, name, AttributeDiff.of(name, label, Value.nothing(), false, causes, redactor));
+                    put(
+                            visible,
+                            name,
+                            linesOf(AttributeDiff.of(name, label, Value.nothing(), false, causes, redactor, detail)));
                 } else {
                     unchanged++;
                 }
@@ -211,7 +189,7 @@ record ResourceDiff(String shown, String collapsed) {
         }
 
         private void changes(List<String> names) {
-            int room = one.action().effect() == Effect.CREATE ? LINES_OF_NEW : LINES_OF_CHANGED;
+            int room = one.action().effect() == Effect.CREATE ? detail.limit(LINES_OF_NEW) : Integer.MAX_VALUE;
             names.stream().filter(this::isKey).forEach(name -> put(visible, name, render(name)));
             List<String> rest = names.stream()
                     .filter(name -> !isKey(name))
@@ -224,7 +202,7 @@ record ResourceDiff(String shown, String collapsed) {
                 room -= fits ? lines.size() : 0;
                 put(fits ? visible : collapsed, name, lines);
             }
-            if (flat(collapsed).size() <= 2) {
+            if (visible.isEmpty() || flat(collapsed).size() <= 2) {
                 visible.putAll(collapsed);
                 collapsed.clear();
             }
@@ -239,7 +217,10 @@ record ResourceDiff(String shown, String collapsed) {
         }
 
         private boolean isOnlyComputed(String name) {
-            return one.action().effect() != Effect.UPDATE && !isCause(name) && !configured.contains(name);
+            return one.action().effect() != Effect.UPDATE
+                    && one.action().effect() != Effect.RUN
+                    && !isCause(name)
+                    && !configured.contains(name);
         }
 
         private boolean isKey(String name) {
@@ -253,16 +234,23 @@ record ResourceDiff(String shown, String collapsed) {
         }
 
         private boolean isName(String name) {
-            return name.equals("name") || one.facts().identity().contains(name);
+            return CloudName.isName(one, name);
         }
 
         private List<DiffLine> render(String name) {
-            if (characters > MOST_CHARACTERS) {
+            if (characters > mostCharacters) {
                 return List.of();
             }
-            return inPart.containsKey(name)
-                    ? AttributeDiff.of(name, inPart.get(name), keys.isAccess(name), causes, redactor)
-                    : AttributeDiff.of(name, old(name), now(name), keys.isAccess(name), causes, redactor);
+            return linesOf(
+                    inPart.containsKey(name)
+                            ? AttributeDiff.of(name, inPart.get(name), keys.isAccess(name), causes, redactor, detail)
+                            : AttributeDiff.of(
+                                    name, old(name), now(name), keys.isAccess(name), causes, redactor, detail));
+        }
+
+        private List<DiffLine> linesOf(DiffLines attribute) {
+            shortened |= attribute.isCut();
+            return attribute.all();
         }
 
         private void put(Map<String, List<DiffLine>> into, String name, List<DiffLine> lines) {
@@ -270,18 +258,18 @@ record ResourceDiff(String shown, String collapsed) {
             for (DiffLine line : lines) {
                 characters +=
                         DiffLine.print(List.of(line)).length() + (line.key().isEmpty() ? 0 : 16);
-                if (characters <= MOST_CHARACTERS) {
+                if (characters <= mostCharacters) {
                     fitting.add(line);
                 }
             }
-            omitted += characters > MOST_CHARACTERS ? 1 : 0;
+            omitted += characters > mostCharacters ? 1 : 0;
             into.put(name, fitting);
         }
 
         List<DiffLine> shown() {
             List<DiffLine> lines = new ArrayList<>(flat(visible));
             List<String> counts = new ArrayList<>();
-            count(counts, omitted, "", "cut; see plan.json");
+            count(counts, omitted, "", "omitted in whole or in part");
             count(counts, collapsed.size(), "more ", "under \"Other attributes\"");
             count(counts, computed, "", "known after apply");
             count(counts, unchanged, one.action().after().isEmpty() ? "" : "unchanged ", "hidden");

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +37,8 @@ public final class Review {
 
     /** Kept free for headings and for "N of M shown". */
     private static final int HEADINGS = 2_000;
+
+    private static final Pattern DIFF = Pattern.compile("(?ms)^```diff\n(.*?)^```$");
 
     static final String NOTES = "Notes";
 
@@ -96,10 +99,23 @@ public final class Review {
 
     /** The whole review. */
     public static String of(ReviewModel model) {
+        return published(model).markdown();
+    }
+
+    /** @param completeDiff the {@link CompleteDiff}, if the review links to it */
+    public record Published(String markdown, Optional<byte[]> completeDiff) {}
+
+    /** The review, with the file that must be published beside it. */
+    public static Published published(ReviewModel model) {
         return new Review(model).write();
     }
 
-    private String write() {
+    /** The contents of a review's diff blocks. */
+    public static String diffIn(String review) {
+        return DIFF.matcher(review).results().map(block -> block.group(1)).collect(Collectors.joining());
+    }
+
+    private Published write() {
         String graph = Graph.of(model)
                 .map(it -> LimitedPage.details("Dependency graph", "\n" + it))
                 .orElse("");
@@ -118,11 +134,12 @@ public final class Review {
         sections.getLast().addTo(list, free());
         reserved += list.toString().length();
         String notes = remedies + list + noteAdvice;
-        String diff = ChangesSection.of(model, free() + HEADINGS / 2) + graph;
-        return page.add(why)
+        ChangesSection changes = ChangesSection.of(model, free() + HEADINGS / 2);
+        String diff = changes.markdown() + graph;
+        page.add(why)
                 .add(diff.length() > LONG_DIFF ? notes + diff : diff + notes)
-                .add(closing)
-                .toString();
+                .add(closing);
+        return new Published(page.toString(), changes.complete());
     }
 
     private void head() {

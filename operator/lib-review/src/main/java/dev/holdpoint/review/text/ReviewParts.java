@@ -42,6 +42,10 @@ record ReviewParts(
         return verdict + place + dangers + changes + notes + claim;
     }
 
+    String withoutApproval() {
+        return body() + setup;
+    }
+
     /** The place follows the headline, and the summary if there is one. */
     private static int placeOf(String review, int end) {
         int second = Math.min(end, start(review, "\n\n", 0, end) + 1);

@@ -31,7 +31,10 @@ final class StackSections {
         static Optional<Stack> of(GroupText.Section section) {
             return section.change()
                     .map(change -> new Stack(
-                            section, change, ReviewParts.of(section.review().orElse(""))));
+                            section,
+                            change,
+                            ReviewParts.of(ChangesSection.withAbsoluteLink(
+                                    section.review().orElse(""), section.fullReview()))));
         }
 
         String name() {
@@ -44,7 +47,7 @@ final class StackSections {
 
         /** Two diffs that are cut may differ in the rest. */
         private List<Object> sharedBy() {
-            boolean whole = !review.changes().isEmpty() && !LimitedPage.isCut(review.changes());
+            boolean whole = !review.changes().isEmpty() && !ChangesSection.isShortened(review.changes());
             return whole
                     ? List.of(review.changes(), state().hasEnded())
                     : List.of(section.member().stack());

@@ -63,6 +63,11 @@ record StateText(ChangeStatus status) {
         };
     }
 
+    /** The same without "(0 of 2)", which only repeats the review's headline. */
+    String summaryAboveReview() {
+        return summary().replaceFirst(" \\(0 of [0-9]+\\)", "");
+    }
+
     private static String only(String phase) {
         return phase.replaceFirst(", .*", "");
     }

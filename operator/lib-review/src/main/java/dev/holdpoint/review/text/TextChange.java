@@ -1,7 +1,6 @@
 package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.plan.Difference;
-import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.Value;
 import java.util.List;
 import java.util.Optional;
@@ -11,13 +10,6 @@ import java.util.stream.Stream;
 
 /** Finds the changed lines of a multi-line text, such as Helm values or a policy. */
 final class TextChange {
-    /** Longer ones are not read: redacting them takes time, and nobody would read the rest. */
-    private static final int LONGEST = 64 << 10;
-
-    /** Where programs stand. A password in {@code mysql -pSommer2024} has no name and no shape, so none of their lines is shown. */
-    private static final Pattern SCRIPT = Pattern.compile(
-            "(?i)script(?!ion)|(?:user|custom|meta)[-_]?data|cloud[-_]?(?:init|config)"
-                    + "|(?:^|\\.)(?:commands?|args|inline|runcmd|bootcmd)(?:\\.|$)|\\.(?:sh|bash|ps1|bat|cmd|py|rb|pl|sql)(?:\\.|$)");
 
     /** What is no value, though its readers heed it: {@code #cloud-config}, {@code !GetAtt}. */
     private static final Pattern BESIDE_VALUES = Pattern.compile("[#!][^\n]*+");
@@ -31,48 +23,67 @@ final class TextChange {
      */
     record Documents(Value before, Value after, boolean complete) {}
 
-    /** The lines from the first to the last that differs, as they stand: their order or indent may be all that changes. */
-    record Lines(List<String> removed, List<String> added, int unchanged) {}
+    /**
+     * The redacted lines of two texts, compared.
+     *
+     * @param masksChange whether more lines change than the hunks show
+     */
+    record Lines(List<LineDiff.Hunk> hunks, boolean masksChange) {}
 
     /** Empty unless each side is a document that may be shown, or absent. */
     static Optional<Documents> documents(String path, Value before, Value after, Redactor redactor) {
         Optional<Value> old = before instanceof Value.Null ? Optional.of(before) : document(before, redactor);
         Optional<Value> now = after instanceof Value.Null ? Optional.of(after) : document(after, redactor);
-        if (old.isEmpty() || now.isEmpty() || isScript(path) || !AttributeDiff.differs(old.get(), now.get())) {
+        boolean script = WithheldText.isScript(path)
+                || (before.isEmpty()
+                        && WithheldText.startsAsScript(after.plain().orElse("")));
+        if (old.isEmpty() || now.isEmpty() || script || !AttributeDiff.differs(old.get(), now.get())) {
             return Optional.empty();
         }
         return Optional.of(
                 new Documents(old.get(), now.get(), besideValues(before).equals(besideValues(after))));
     }
 
-    /** Empty unless each side has several lines that may be shown, or is absent. */
+    /** Why the lines of a change cannot be shown; empty if they can. */
+    static Optional<WithheldText> withheld(String path, Value before, Value after, Redactor redactor) {
+        String now = after.plain().orElse("");
+        return isMultiLine(before)
+                ? WithheldText.of(path, before.plain().orElseThrow(), redactor)
+                        .or(() -> WithheldText.of(path, now, redactor))
+                : WithheldText.ofWhole(path, now, redactor)
+                        .or(() -> WithheldText.of(path, before.plain().orElse(""), redactor));
+    }
+
+    /** Empty if the lines are {@link #withheld}, or equal once they are redacted. */
     static Optional<Lines> changedLines(String path, Value before, Value after, Redactor redactor) {
-        if (isScript(path)
-                || !Stream.of(before, after).allMatch(side -> side instanceof Value.Null || isOpen(side, redactor))) {
+        if (withheld(path, before, after, redactor).isPresent()) {
             return Optional.empty();
         }
+        String old = before.plain().orElse("");
+        String now = after.plain().orElse("");
         // Redacted as a whole: a key that spans several lines is not recognised on each of them.
-        List<String> old = redactor.string(before.plain().orElse("")).lines().toList();
-        List<String> now = redactor.string(after.plain().orElse("")).lines().toList();
-        if (old.equals(now)) {
-            return Optional.empty(); // the difference is in what is hidden
-        }
-        int shorter = Math.min(old.size(), now.size());
-        int begin = 0;
-        while (begin < shorter && old.get(begin).equals(now.get(begin))) {
-            begin++;
-        }
-        int end = 0;
-        while (end < shorter - begin && old.get(old.size() - 1 - end).equals(now.get(now.size() - 1 - end))) {
-            end++;
-        }
-        return Optional.of(
-                new Lines(old.subList(begin, old.size() - end), now.subList(begin, now.size() - end), begin + end));
+        String shownOld = redactor.string(old);
+        String shownNow = redactor.string(now);
+        List<LineDiff.Hunk> hunks = hunks(shownOld, shownNow);
+        boolean masked = !shownOld.equals(old) || !shownNow.equals(now);
+        return changed(hunks) == 0
+                ? Optional.empty()
+                : Optional.of(new Lines(hunks, masked && changed(hunks(old, now)) > changed(hunks)));
+    }
+
+    private static List<LineDiff.Hunk> hunks(String old, String now) {
+        return LineDiff.of(old.lines().toList(), now.lines().toList());
+    }
+
+    private static int changed(List<LineDiff.Hunk> hunks) {
+        return hunks.stream()
+                .mapToInt(hunk -> hunk.removed().size() + hunk.added().size())
+                .sum();
     }
 
     /** For {@code plan.json}: the differences inside two documents, after the whole one unless they tell all of it. */
     static Stream<Difference> parts(Difference whole, Redactor redactor) {
-        Optional<Documents> documents = isLong(whole.before()) && isLong(whole.after())
+        Optional<Documents> documents = isMultiLine(whole.before()) && isMultiLine(whole.after())
                 ? documents(whole.path(), whole.before(), whole.after(), redactor)
                 : Optional.empty();
         if (documents.isEmpty()) {
@@ -92,13 +103,12 @@ final class TextChange {
     /** For {@code plan.json}: the lines of one text that differ from the other's, in one line. */
     static Optional<String> lines(String path, Value text, Value other, Redactor redactor) {
         return Optional.of(text)
-                .filter(any -> isLong(text) && isLong(other))
+                .filter(any -> isMultiLine(text) && isMultiLine(other))
                 .flatMap(any -> changedLines(path, text, other, redactor))
-                .map(lines -> lines.removed().isEmpty() ? "(no lines)" : String.join(" ⏎ ", lines.removed()));
-    }
-
-    private static boolean isScript(String path) {
-        return SCRIPT.matcher(path).find();
+                .map(lines -> lines.hunks().stream()
+                        .flatMap(hunk -> hunk.removed().stream())
+                        .toList())
+                .map(lines -> lines.isEmpty() ? "(no lines)" : String.join(" ⏎ ", lines));
     }
 
     private static List<String> besideValues(Value text) {
@@ -109,21 +119,16 @@ final class TextChange {
                 .toList();
     }
 
-    /** Of a document that holds a secret by the name of its place no line is shown: alone it has lost that name. */
-    private static boolean isOpen(Value text, Redactor redactor) {
-        return isLong(text)
-                && document(text, redactor)
-                        .filter(document -> !Marks.secrets(document).isEmpty())
-                        .isEmpty();
-    }
-
     private static Optional<Value> document(Value value, Redactor redactor) {
-        return isLong(value) ? value.plain().flatMap(redactor::document) : Optional.empty();
+        return isMultiLine(value)
+                ? value.plain()
+                        .filter(text -> text.length() <= WithheldText.LONGEST)
+                        .flatMap(redactor::document)
+                : Optional.empty();
     }
 
-    private static boolean isLong(Value value) {
+    static boolean isMultiLine(Value value) {
         return value instanceof Value.Text(var text)
-                && text.length() <= LONGEST
-                && text.strip().indexOf('\n') >= 0;
+                && text.lines().skip(1).findAny().isPresent();
     }
 }

@@ -184,7 +184,7 @@ class LossRulesTest {
                    "after": {"body": "#!/bin/sh\\nstart a\\nstop b\\n"}}}]}""";
         assertThat(Review.of(Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty())))
                 .contains(
-                        "body = <<-EOT\n-         start b\n+         stop b\n",
+                        "body = <<-EOT\n          # (2 unchanged lines hidden)\n-         start b\n+         stop b\n",
                         "tag = \"one\" -> \"two\"",
                         "password = (sensitive) -> (sensitive)")
                 .doesNotContain("hunter");

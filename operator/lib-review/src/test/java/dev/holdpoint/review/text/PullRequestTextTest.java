@@ -8,6 +8,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.QueueStatus;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.core.approval.Roster;
@@ -129,7 +130,7 @@ class PullRequestTextTest {
         change.getStatus().votes = List.of(approval("ada", 1), approval("ben", 2), approval("ben", null));
 
         assertThat(comment(change))
-                .contains("\n**Waiting for approval (2 of 3)** · round 3 · approved by `ada` (kept from round 1), `ben`"
+                .contains("\n**Waiting for approval (2 of 3)** · approved by `ada` (kept from round 1), `ben`"
                         + " · [REVIEW.md](https://git.example/REVIEW.md)\n");
     }
 
@@ -171,6 +172,28 @@ class PullRequestTextTest {
         assertThat(applied).containsSubsequence("**Applied**", "<details>", REVIEW, "</details>");
         assertThat(PullRequestText.reviewIn(waiting)).contains(REVIEW);
         assertThat(PullRequestText.reviewIn(applied)).contains(REVIEW);
+    }
+
+    @Test
+    void a_comment_names_its_stack_round_and_approvals_once_and_says_how_to_approve_until_it_ends() {
+        InfrastructureChange change = change("x", Phase.AwaitingApproval);
+        change.getStatus().approvals = "0/1";
+        change.getSpec().source.pullRequest = new PullRequestSource();
+        change.getSpec().source.pullRequest.commit = "a".repeat(40);
+        Optional<String> review = Optional.of(
+                Review.of(Corpus.model(Corpus.bytes("14-scale-service.json"), Optional.of(EngineComparison.SUBJECT))));
+
+        assertThat(new PullRequestText(change).comment("", review, "", "", 9000))
+                .contains(
+                        "**Waiting for approval** · commit " + "a".repeat(40) + "\n",
+                        "One person must",
+                        "Stack x.",
+                        "How to approve")
+                .containsOnlyOnce("round 1");
+        change.getStatus().phase = Phase.Applied;
+        assertThat(new PullRequestText(change).comment("", review, "", "", 9000))
+                .containsSubsequence("stack `x`", "round 1", "<details>", "desired_count")
+                .doesNotContain("How to approve", "holdpoint approve");
     }
 
     @Test

@@ -293,9 +293,12 @@ class RedactionTest {
                 .contains("1. Put its block back");
     }
 
-    private static String everythingThatLeaves(byte[] plan) {
+    static String everythingThatLeaves(byte[] plan) {
         ReviewModel model = Corpus.model(plan, Optional.empty());
         return Review.of(model)
+                + new String(CompleteDiff.of(model), StandardCharsets.UTF_8)
+                + new String(
+                        PublishedPlan.of(model.seen(), model.redactor()).ok().orElseThrow(), StandardCharsets.UTF_8)
                 + new String(PlanSummary.of(model), StandardCharsets.UTF_8)
                 + VerdictJson.of(model.verdict(), model.quorum(), EffectCounts.of(model.plan()))
                 + SarifJson.of(model.verdict(), "plan.json", "1")

@@ -44,22 +44,32 @@ class TextChangeTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        '# cloud-config~run: a~' | '#cloud-config~run: a~' | `# cloud-config` | `#cloud-config`
-        a: 1~x: !Ref Safe~ | a: 1~x: !GetAtt Safe~ | `x: !Ref Safe` | `x: !GetAtt Safe`
-        a: 1~x: !Ref Safe~ | a: 2~x: !GetAtt Safe~ | `a: 1 ⏎ x: !Ref Safe` | `a: 2 ⏎ x: !GetAtt Safe`
-        if wipe; then~  mkfs a~fi~mount a~ | if wipe; then~fi~  mkfs a~mount a~ | `  mkfs a ⏎ fi` | `fi ⏎   mkfs a`
-        on {~  read~}~all {~  deny~}~ | on {~  deny~}~all {~  read~}~ | `  read ⏎ } ⏎ all { ⏎   deny` | `  deny ⏎ } ⏎ all { ⏎   read`
-        one {~}~ | one {~  more~}~ | `(no lines)` | `  more`
+        '# cloud-config~run: a~' | '#cloud-config~run: a~' | '-# cloud-config~+#cloud-config'
+        a: 1~x: !Ref Safe~ | a: 1~x: !GetAtt Safe~ | ' a: 1~-x: !Ref Safe~+x: !GetAtt Safe'
+        a: 1~x: !Ref Safe~ | a: 2~x: !GetAtt Safe~ | -a: 1~-x: !Ref Safe~+a: 2~+x: !GetAtt Safe
+        if wipe; then~  mkfs a~fi~mount a~ | if wipe; then~fi~  mkfs a~mount a~ | ' if wipe; then~+fi~   mkfs a~-fi~ mount a'
+        on {~  read~}~all {~  deny~}~ | on {~  deny~}~all {~  read~}~ | ' on {~-  read~+  deny~ }~ all {~-  deny~+  read~ }'
+        one {~}~ | one {~  more~}~ | ' one {~+  more~ }'
+        one | one~two | ' one~+two'
+        a~token=plum~b | a~token=pear~c | ' a~ token=(sensitive)~-b~+c~ # (masked text changes too)'
         """)
-    void a_change_of_order_comment_or_tag_is_shown(String before, String after, String was, String is) {
-        assertThat(review("content", before, after)).contains("content = <<-EOT\n" + lines('-', was) + lines('+', is));
+    void a_change_of_order_comment_or_tag_is_shown(String before, String after, String diff) {
+        assertThat(review("content", before, after))
+                .contains("content = <<-EOT\n" + diff.replace('~', '\n').replaceAll("(?m)^.", "$0" + " ".repeat(9))
+                        + "\n");
     }
 
-    private static String lines(char sign, String cell) {
-        return cell.equals("`(no lines)`")
-                ? ""
-                : sign + " ".repeat(9)
-                        + cell.substring(1, cell.length() - 1).replace(" ⏎ ", "\n" + sign + " ".repeat(9)) + "\n";
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "#!/bin/sh~mysql -pSommer2024~",
+                "#cloud-config~runcmd:~- mysql -pSommer2024~",
+                "# job~command: |~  true~  mysql -pSommer2024~"
+            })
+    void a_new_script_is_withheld_under_any_name(String script) {
+        assertThat(review("content", "", script))
+                .contains("not shown: a script may contain secrets")
+                .doesNotContain("Sommer");
     }
 
     /** On a line of its own it has lost the name that gives it away. */

@@ -1,0 +1,147 @@
+package dev.holdpoint.cli.show;
+
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.clone.ChangeRemote;
+import dev.holdpoint.cli.clone.ChangeResolver;
+import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.review.text.CompleteDiff;
+import dev.holdpoint.review.text.PublishedPlan;
+import dev.holdpoint.review.text.Review;
+import dev.holdpoint.review.text.Sentences;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code show CHANGE}: prints a file of a change's current preview. It needs no access to the cluster. */
+@Command(
+        mixinStandardHelpOptions = true,
+        description =
+                "Prints the review of an open change from a clone, or its plan as redacted JSON for other tools."
+                        + " Exit 0: printed; 5: there is no plan yet, or none for the commit; 6: the plan JSON is not published.")
+public final class ShowCommand implements Callable<Integer> {
+    private static final Duration POLL = Duration.ofSeconds(10);
+
+    private final Consumer<Duration> pause;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "CHANGE", description = ChangeResolver.CHANGE)
+    private String change;
+
+    @Option(
+            names = "--plan-json",
+            description = "print the plan in the engine's JSON format; the stack must set publishPlanJson")
+    private boolean planJson;
+
+    @Option(names = "--diff", description = "print only the diff, with all that the review omits for lack of room")
+    private boolean diff;
+
+    @Option(names = "--stack", paramLabel = "NAME", description = "the stack, if the pull request edits several")
+    private String stack;
+
+    @Option(
+            names = "--commit",
+            paramLabel = "REV",
+            description = "accept only the plan of this commit (default with --plan-json or --wait: HEAD)")
+    private String commit;
+
+    @Option(names = "--wait", description = "wait until the plan is published")
+    private boolean wait;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "how long --wait waits (default: ${DEFAULT-VALUE})")
+    private long timeout = 1800;
+
+    @Option(
+            names = "--clone",
+            paramLabel = "DIR",
+            description = "your clone of the repository (default: the current folder)")
+    private Path clone = Path.of(".");
+
+    @Option(names = "--remote", paramLabel = "NAME", description = "the clone's remote (default: ${DEFAULT-VALUE})")
+    private String remote = "origin";
+
+    public ShowCommand() {
+        this(Pause::of);
+    }
+
+    ShowCommand(Consumer<Duration> pause) {
+        this.pause = pause;
+    }
+
+    @Override
+    public Integer call() {
+        return UserError.reported(spec, () -> {
+            if (planJson && diff) {
+                throw new UserError(Exit.BAD_INPUT, "give either --plan-json or --diff");
+            }
+            Clone local = new Clone(clone);
+            if (local.git().attempt("remote", "get-url", "--", remote).exit() != 0) {
+                throw new UserError(
+                        Exit.BAD_INPUT,
+                        clone + " is not a Git clone with the remote " + remote + "; see --clone and --remote");
+            }
+            PreviewSearch search = new PreviewSearch(
+                    new ChangeRemote(local, remote), change, Optional.ofNullable(stack), commit(local));
+            spec.commandLine().getOut().print(text(search, await(search)));
+            spec.commandLine().getOut().flush();
+            return Exit.DONE;
+        });
+    }
+
+    private Optional<String> commit(Clone local) {
+        return Optional.ofNullable(commit == null && (planJson || wait) ? "HEAD" : commit)
+                .map(name -> local.commit(name)
+                        .orElseThrow(() -> new UserError(Exit.BAD_INPUT, "this clone has no commit " + name)));
+    }
+
+    private PreviewSearch.Found await(PreviewSearch search) {
+        String said = "";
+        for (long left = wait ? timeout : 0; ; left -= POLL.toSeconds()) {
+            switch (search.look()) {
+                case PreviewSearch.Found found -> {
+                    return found;
+                }
+                case PreviewSearch.NotYet(var why) -> {
+                    if (left <= 0) {
+                        throw new UserError(Exit.UNAVAILABLE, why);
+                    }
+                    if (!why.equals(said)) {
+                        spec.commandLine().getErr().println("Waiting: " + why + ".");
+                        spec.commandLine().getErr().flush();
+                    }
+                    said = why;
+                    pause.accept(Duration.ofSeconds(Math.min(left, POLL.toSeconds())));
+                }
+            }
+        }
+    }
+
+    private String text(PreviewSearch search, PreviewSearch.Found preview) {
+        if (planJson) {
+            return search.file(preview, PublishedPlan.FILE)
+                    .orElseThrow(
+                            () -> new UserError(
+                                    Exit.STALLED,
+                                    preview.change() + " has no " + PublishedPlan.FILE
+                                            + ". Its stack must set `publishPlanJson: true`; if it does, the review's notes say why the file is missing"));
+        }
+        String review = search.file(preview, PreviewSearch.REVIEW).orElseThrow();
+        // Only a review that is shortened has the file.
+        String text = diff ? search.file(preview, CompleteDiff.FILE).orElseGet(() -> Review.diffIn(review)) : review;
+        return text.lines().map(line -> Sentences.visible(line) + "\n").collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,64 @@
+package dev.holdpoint.review.text;
+
+import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The entries of a plan's diff: resources in falling order of risk, then outputs. */
+final class DiffEntries {
+    static final String OUTPUTS = "  # Changes to outputs (values are never shown)\n";
+
+    private final ReviewModel model;
+    private final Set<String> flagged;
+    private final List<ClassifiedChange> resources;
+
+    DiffEntries(ReviewModel model) {
+        this.model = model;
+        flagged = model.verdict().findings().stream().map(Finding::address).collect(Collectors.toSet());
+        // The verdict has no use for these, but the engine shows them.
+        Stream<ClassifiedChange> idle = model.plan().actions().stream()
+                .filter(action -> action.effect() == Effect.READ
+                        || (action.effect() == Effect.NOOP && action.plannedEffect() != Effect.NOOP))
+                .map(action -> new ClassifiedChange(
+                        action, model.seen().terms().catalog().facts(action, action.address())));
+        resources = Stream.concat(model.seen().classified().stream(), idle)
+                .sorted(Comparator.comparing((ClassifiedChange one) -> !isFlagged(one))
+                        .thenComparingInt(DiffEntries::rank)
+                        .thenComparing(one -> one.facts().holds())
+                        .thenComparing(one -> one.action().address()))
+                .toList();
+    }
+
+    private static int rank(ClassifiedChange one) {
+        return one.lost()
+                ? 0
+                : 2 + List.of(Effect.READ, Effect.CREATE, Effect.NOOP).indexOf(one.judgedAs());
+    }
+
+    private boolean isFlagged(ClassifiedChange one) {
+        return flagged.contains(model.redactor().address(one.action().address()));
+    }
+
+    int resourceCount() {
+        return resources.size();
+    }
+
+    ResourceDiff resource(int index, DiffDetail detail) {
+        ClassifiedChange one = resources.get(index);
+        return ResourceDiff.of(one, isFlagged(one), model, detail);
+    }
+
+    /** One line for each output. */
+    List<String> outputs() {
+        return new LazyLines<>(
+                model.plan().outputs(),
+                output -> ResourceDiff.sign(output.effect()) + " output \""
+                        + Excerpt.marked(MarkdownText.line(model.redactor().ownSentence(output.name())), 100) + "\"\n");
+    }
+}
