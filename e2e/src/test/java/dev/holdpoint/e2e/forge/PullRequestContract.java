@@ -122,7 +122,9 @@ abstract class PullRequestContract extends OnForge {
         assertThat(shop.page().state()).isEqualTo(PullRequestState.Merged);
         assertThat(shop.page().headCommit()).isEqualTo(head);
         checkMergedPage();
-        assertThat(shop.comment()).contains("**Applied**", "approved by `carl`", review);
+        assertThat(shop.comment())
+                .contains("**Applied**", "approved by `carl`", review.substring(0, review.indexOf("### How to")))
+                .doesNotContain("How to approve");
         assertThat(hosted.status(head)).contains(State.SUCCESS);
         assertThat(shop.world.git.atServer("log", "--name-only", "--format=", "main"))
                 .contains("shop/more.tf")
