@@ -101,6 +101,9 @@ final class RepairRunTest {
             assertThat(team.plan(Shop.STACK, "", spec -> spec.refresh = RefreshMode.Only))
                     .startsWith("AwaitingApproval Normal")
                     .contains("local_file.missing");
+            assertThat(team.shop.review())
+                    .contains("# local_file.missing has been deleted")
+                    .doesNotContain("No changes");
             team.apply();
             assertThat(team.shop.state()).doesNotContain("\"missing\"");
 

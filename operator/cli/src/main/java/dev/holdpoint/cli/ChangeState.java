@@ -1,15 +1,15 @@
 package dev.holdpoint.cli;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /** Reads a change's status for the commands that follow it. */
 public final class ChangeState {

@@ -1,6 +1,7 @@
 package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
@@ -10,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The entries of a plan's diff: resources in falling order of risk, then outputs. */
+/** The entries of a plan's diff: resources in falling order of risk, then outputs. A refresh-only plan shows its drift. */
 final class DiffEntries {
     static final String OUTPUTS = "  # Changes to outputs (values are never shown)\n";
 
@@ -27,7 +28,13 @@ final class DiffEntries {
                         || (action.effect() == Effect.NOOP && action.plannedEffect() != Effect.NOOP))
                 .map(action -> new ClassifiedChange(
                         action, model.seen().terms().catalog().facts(action, action.address())));
-        resources = Stream.concat(model.seen().classified().stream(), idle)
+        Stream<ClassifiedChange> changes = model.seen().onlyRefreshes()
+                ? model.plan().drift().stream()
+                        .filter(PlannedAction::managed)
+                        .map(action -> new ClassifiedChange(
+                                action, model.seen().terms().catalog().facts(action, action.address())))
+                : model.seen().classified().stream();
+        resources = Stream.concat(changes, idle)
                 .sorted(Comparator.comparing((ClassifiedChange one) -> !isFlagged(one))
                         .thenComparingInt(DiffEntries::rank)
                         .thenComparing(one -> one.facts().holds())

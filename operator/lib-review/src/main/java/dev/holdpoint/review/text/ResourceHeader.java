@@ -31,6 +31,9 @@ final class ResourceHeader {
 
     private static String what(ClassifiedChange one, ReviewModel model) {
         PlannedAction action = one.action();
+        if (model.seen().onlyRefreshes() && action.managed()) {
+            return action.effect() == Effect.DELETE ? "has been deleted" : "has changed";
+        }
         boolean requested = action.reason().equals("replace_by_request")
                 || model.seen()
                         .intent()

@@ -144,7 +144,11 @@ public final class Review {
 
     private void head() {
         page.add("## " + MarkdownText.words(Sentences.headline(model), 1_000) + "\n\n");
-        Sentences.summary(model.plan()).ifPresent(summary -> page.add("**" + summary + "**\n\n"));
+        Sentences.summary(model.plan())
+                .map(summary -> model.seen().onlyRefreshes()
+                        ? "Refresh only: the state accepts the changes made outside Holdpoint."
+                        : summary)
+                .ifPresent(summary -> page.add("**" + summary + "**\n\n"));
         page.add(MarkdownText.words(model.place().strip(), 300));
         model.subject()
                 .ifPresent(

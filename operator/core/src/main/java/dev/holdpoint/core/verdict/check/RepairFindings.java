@@ -124,8 +124,8 @@ final class RepairFindings {
         return unmatched.isEmpty()
                 ? PlanPartial.RULE
                         .ask(Ordinary.above(Ordinary.tier(seen)))
-                        .saw("this plan is limited to " + FindingPhrases.list(targets)
-                                + " and their dependencies. Its apply merges no edits.")
+                        .saw("this plan is limited to these targets and their dependencies: "
+                                + FindingPhrases.list(targets) + ". Its apply merges no edits.")
                         .approvers("Ask why a full plan cannot be applied, and who follows up with one.")
                 : PlanPartial.RULE
                         .refuse(Tier.NORMAL)
