@@ -113,7 +113,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               maintenance:
-                description: "Lets people approve harmless moves and imports, large removals and repairs, and lift a guard without a backup. Every policy of the stack must set it. See docs/changes/remove-move-repair.md."
+                description: "Lets people approve harmless moves and imports, large removals and repairs, and lift a guard without a backup. Every policy of the stack must set it. See docs/changes/remove-move-and-repair.md."
                 type: boolean
               massDestroy:
                 description: Limits on how much one plan may destroy.

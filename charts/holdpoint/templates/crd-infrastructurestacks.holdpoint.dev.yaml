@@ -755,6 +755,26 @@ spec:
               terragrunt:
                 description: Set if path is a Terragrunt unit.
                 properties:
+                  env:
+                    description: "Plain environment variables for get_env, commands and hooks. The scan knows their values, so they may choose a source or an include."
+                    items:
+                      properties:
+                        name:
+                          description: "Name of the variable. Not PATH, HOME or TMPDIR, and none that starts with TF_, TG_, TERRAGRUNT_ or HOLDPOINT_."
+                          maxLength: 128
+                          pattern: "^[A-Za-z_][A-Za-z0-9_]*$"
+                          type: string
+                        value:
+                          description: Its value. Not for secrets.
+                          maxLength: 1024
+                          type: string
+                      required:
+                      - name
+                      - value
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   version:
                     description: "Exact version of Terragrunt, 0.79.0 or later."
                     maxLength: 32

@@ -87,6 +87,10 @@ final class Kubelet {
 
     void stop() {
         daemons.stop(NAME, Duration.ofSeconds(5));
+    }
+
+    /** After the containers have stopped, since they write into these volumes. */
+    void removeVolumes() {
         ProcFs.mountsBelow(state.resolve("kubelet"))
                 .forEach(mount -> Command.of("umount", "-l", mount.toString()).run());
         FileTree.delete(state.resolve("kubelet"));

@@ -185,6 +185,7 @@ public final class NativeCluster implements LocalCluster {
         if (site.onOwnAddress()) {
             containerd.stop();
         }
+        kubelet.removeVolumes();
         controlPlane.stop();
         daemons.names().forEach(name -> daemons.stop(name, Duration.ofSeconds(5)));
         daemons.stopStrays();

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The recipes of {@code docs/changes/remove-move-repair.md} on pods, with the commands that Holdpoint prints. */
+/** The recipes of {@code docs/changes/remove-move-and-repair.md} on pods, with the commands that Holdpoint prints. */
 class MaintenanceJourneyTest extends OnWebapp {
     private static final String PROPOSE = "holdpoint propose --kubeconfig ~/agent.kubeconfig";
     private static final String SERVICE = """
@@ -112,7 +112,8 @@ class MaintenanceJourneyTest extends OnWebapp {
     }
     """);
         applied(type(PROPOSE + " --title 'Rename the database, import the coupons'"), "tier normal");
-        assertThat(type("holdpoint state show webapp")).contains("aws_db_instance.orders", "aws_dynamodb_table.coupons");
+        assertThat(type("holdpoint state show webapp"))
+                .contains("aws_db_instance.orders", "aws_dynamodb_table.coupons");
     }
 
     private void recreateAQueue() {

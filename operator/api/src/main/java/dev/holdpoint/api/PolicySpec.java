@@ -33,7 +33,7 @@ public final class PolicySpec {
 
     @JsonPropertyDescription(
             "Lets people approve harmless moves and imports, large removals and repairs, and lift a guard without a backup."
-                    + " Every policy of the stack must set it. See docs/changes/remove-move-repair.md.")
+                    + " Every policy of the stack must set it. See docs/changes/remove-move-and-repair.md.")
     public Boolean maintenance;
 
     @JsonPropertyDescription("Limits on how much one plan may destroy.")

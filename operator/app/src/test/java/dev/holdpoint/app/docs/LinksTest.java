@@ -44,7 +44,8 @@ class LinksTest {
         for (Path page : pages.keySet()) {
             String name = page.getFileName().toString().replace(".md", "");
             // A title may go on, as the catalog's does with its size.
-            assertThat(Files.readAllLines(page).getFirst().replace(' ', '-')).startsWithIgnoringCase("#-" + name);
+            assertThat(Files.readAllLines(page).getFirst().replace(",", "").replace(' ', '-'))
+                    .startsWithIgnoringCase("#-" + name);
         }
     }
 

@@ -45,7 +45,7 @@ public final class SettingsFindings {
                 findings.add(
                         Finding.warning(
                                 id + " refuses large reverts, moves of guarded resources, and repairs",
-                                "add `maintenance: true` with `holdpoint settings edit`, or `false` to keep that (docs/changes/remove-move-repair.md)"));
+                                "add `maintenance: true` with `holdpoint settings edit`, or `false` to keep that (docs/changes/remove-move-and-repair.md)"));
             }
         });
         return findings;

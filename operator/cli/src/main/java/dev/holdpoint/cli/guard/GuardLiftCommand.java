@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -59,22 +60,29 @@ public final class GuardLiftCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "GUARD", description = "name of the DeletionGuard")
-    private String name;
+    @ArgGroup(multiplicity = "1")
+    private Subject subject;
 
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "ADDRESS",
-            description = "the resource's address in the state")
-    private String address;
+    private static final class Subject {
 
-    @Option(
-            names = "--for",
-            paramLabel = "CHANGE",
-            description =
-                    "lift all that this change was refused for, and only for those resources and effects: its name, or its pull request's number or URL")
-    private String change;
+        @Option(
+                names = "--for",
+                paramLabel = "CHANGE",
+                description =
+                        "lift all that this change was refused for, and only for those resources and effects: its name, or its pull request's number or URL")
+        private String change;
+
+        @ArgGroup(exclusive = false)
+        private GuardedAddress guarded;
+    }
+
+    private static final class GuardedAddress {
+        @Parameters(index = "0", paramLabel = "GUARD", description = "name of the DeletionGuard")
+        private String name;
+
+        @Parameters(index = "1", paramLabel = "ADDRESS", description = "the resource's address in the state")
+        private String address;
+    }
 
     @Option(
             names = "--confirm",
@@ -122,33 +130,32 @@ public final class GuardLiftCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return UserError.reported(spec, () -> {
-            if (change == null ? address == null : name != null) {
-                throw new UserError(Exit.BAD_INPUT, "give either --for CHANGE, or a GUARD and an ADDRESS");
-            }
             try (KubernetesClient client = cluster.client()) {
-                return change == null ? forAddress(ClusterGuard.read(client, name)) : forChange(client);
+                return subject.change == null
+                        ? forAddress(ClusterGuard.read(client, subject.guarded.name), subject.guarded.address)
+                        : forChange(client);
             }
         });
     }
 
-    private int forAddress(ClusterGuard applied) {
+    private int forAddress(ClusterGuard applied, String address) {
         if (applied.allowsMaintenance()) {
             throw new UserError(
                     Exit.BAD_INPUT,
-                    "this stack's policies have `maintenance: true`, so a lift must name its resource and effect. Propose the change, and run the command of its refusal: holdpoint guard lift --for CHANGE");
+                    "this stack's policies have `maintenance: true`, so a lift must name its resource and effect. Propose the change, and run the command that its refusal prints");
         }
         LiftStatus lift = new LiftStatus();
         lift.address = address;
-        lift.needsBackup = needsBackup(applied.stack(), applied.covered(address));
+        lift.needsBackup = needsBackup(applied.stack(), applied.covered(address), address);
         return lift(
                 List.of(new WantedLifts(applied, List.of(lift))),
-                name + " " + ShellWord.of(address)
+                "holdpoint guard lift " + applied.name() + " " + ShellWord.of(address)
                         + (lift.needsBackup && options.declinesBackup() ? " --no-backup" : ""),
                 "propose the change again");
     }
 
     private int forChange(KubernetesClient client) {
-        InfrastructureChange refused = new ChangeFinder(client, Namespaces.AGENTS).find(change);
+        InfrastructureChange refused = new ChangeFinder(client, Namespaces.AGENTS).find(subject.change);
         List<WantedLifts> wanted = WantedLifts.of(client, refused);
         say("On the stack " + refused.getSpec().stacks.getFirst() + ", " + ChangeName.of(refused)
                 + " needs these lifts:");
@@ -163,12 +170,12 @@ public final class GuardLiftCommand implements Callable<Integer> {
         }
         return lift(
                 wanted,
-                "--for " + ChangeName.of(refused),
+                "holdpoint guard lift --for " + ChangeName.of(refused),
                 ChangeOrigin.of(refused).requested().planAgain());
     }
 
-    /** @param arguments those that complete the same lifts once others have signed */
-    private int lift(List<WantedLifts> all, String arguments, String nextStep) {
+    /** @param command completes the same lifts once others have signed */
+    private int lift(List<WantedLifts> all, String command, String nextStep) {
         options.check(all.stream().flatMap(it -> it.lifts().stream()).distinct().toList());
         List<String> notes = new ArrayList<>();
         boolean complete = true;
@@ -180,8 +187,7 @@ public final class GuardLiftCommand implements Callable<Integer> {
                     + ": a change that was opened before the lift stays refused.");
         } else {
             say("When you have their signatures, apply it:");
-            say("  holdpoint guard lift " + arguments + (folder == null ? "" : " --dir " + ShellWord.of(folder))
-                    + cluster.flags());
+            say("  " + command + (folder == null ? "" : " --dir " + ShellWord.of(folder)) + cluster.flags());
         }
         notes.forEach(this::say);
         return complete ? Exit.DONE : Exit.HUMANS;
@@ -222,7 +228,7 @@ public final class GuardLiftCommand implements Callable<Integer> {
         return missing.isEmpty();
     }
 
-    private boolean needsBackup(StackSpec stack, TypeFacts facts) {
+    private boolean needsBackup(StackSpec stack, TypeFacts facts, String address) {
         if (!facts.holds().stateful()
                 || Disposal.until(stack, user.clock().instant()).isPresent()) {
             return false;
@@ -260,7 +266,7 @@ public final class GuardLiftCommand implements Callable<Integer> {
         boolean signed = file.editor().isSignedBy(own);
         if (!signed && kept.stream().anyMatch(lift -> !GuardFile.contains(applied.guard(), lift))) {
             confirm("Somebody else wrote this lift. Sign it?", "To sign this lift, run:\n  " + file.signCommand());
-        } else if (change != null && confirmed == null && (!signed || file.differsFrom(lifts))) {
+        } else if (subject.change != null && confirmed == null && (!signed || file.differsFrom(lifts))) {
             confirm("Sign this?", "Without a terminal, read the list above, and add --confirm " + digest);
         }
         if (!DocumentSearch.same(checked, file.guard())) {

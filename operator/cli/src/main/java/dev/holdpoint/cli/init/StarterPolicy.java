@@ -33,7 +33,7 @@ record StarterPolicy(int highApprovals) {
     - {tier: High, approvals: %2$s, signedTags: 1, touch: NotRequired}
     # touch: Required demands an approval by a FIDO2 key with a PIN (ssh-keygen -t ed25519-sk -O verify-required).
     - {tier: Critical, approvals: %2$s, signedTags: 1, touch: NotRequired}
-    # Harmless moves and imports, large removals and repairs can be approved (docs/changes/remove-move-repair.md).
+    # Harmless moves and imports, large removals and repairs can be approved (docs/changes/remove-move-and-repair.md).
     maintenance: true
     # Deletes old state versions from etcd; final ones only if they have a copy off the cluster (docs/operate/state-versions.md).
     stateRetention: {keepVersions: 20, keepDays: 90, keepIntermediateHours: 24}

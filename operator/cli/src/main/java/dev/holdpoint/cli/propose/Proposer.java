@@ -68,7 +68,7 @@ public final class Proposer {
         List<InfrastructureChange> refused = new ArrayList<>();
         if (!request.separate()) {
             new ChangeFinder(client, namespace).forEach(change -> {
-                if (ChangeState.phase(change) == Phase.Refused
+                if (isRefused(change)
                         && Boolean.TRUE.equals(change.getSpec().source.reapply)
                         && change.getMetadata().getNamespace().equals(namespace)
                         && change.getSpec().stacks.contains(request.stack())
@@ -81,6 +81,14 @@ public final class Proposer {
         }
         return refused.stream()
                 .max(Comparator.comparing(change -> change.getMetadata().getCreationTimestamp()));
+    }
+
+    /** A lift edits the settings, so the change that lacked it is being planned again, only to be refused again. */
+    private static boolean isRefused(InfrastructureChange change) {
+        return ChangeState.phase(change) == Phase.Refused
+                || (ChangeState.phase(change) == Phase.Planning
+                        && change.getStatus().plan != null
+                        && change.getStatus().plan.lifts != null);
     }
 
     /** Supersedes this change, whichever branch it was proposed from. */

@@ -222,7 +222,7 @@ final class PlanningFlow {
         return "It was planned " + MAX_ATTEMPTS + " times. If the provider's API was unavailable, "
                 + seen.requested().planAgain()
                 + ". If the error is in the configuration, correct it. If the provider can no longer read a resource, replace its block with a `removed` block that has `destroy = false`, and "
-                + seen.requested().planWithoutRefresh() + " (docs/changes/remove-move-repair.md).";
+                + seen.requested().planWithoutRefresh() + " (docs/changes/remove-move-and-repair.md).";
     }
 
     /** What the engine said, with what this requester can do about it. */

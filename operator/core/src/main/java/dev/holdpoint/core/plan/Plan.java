@@ -132,8 +132,9 @@ public record Plan(
      *
      * @param written blocks that somebody wrote, or that no provider fills in: an unknown one comes from a {@code dynamic} block,
      *     which the engines leave out of the configuration that they print
+     * @param unset arguments and blocks that are written, but have no value
      */
-    public Value chosen(PlannedAction action, Set<String> written) {
+    public Value chosen(PlannedAction action, Set<String> written, Set<String> unset) {
         Map<String, Set<String>> set = configured.get(Address.configured(action.address()));
         if (set == null || !(action.after().bare() instanceof Value.Fields(var fields))) {
             return action.after().bare();
@@ -141,8 +142,8 @@ public record Plan(
         Map<String, Value> chosen = new HashMap<>(fields);
         chosen.entrySet()
                 .removeIf(one -> one.getValue() instanceof Value.Unknown
-                        && !set.containsKey(one.getKey())
-                        && !written.contains(one.getKey()));
+                        && (unset.contains(one.getKey())
+                                || (!set.containsKey(one.getKey()) && !written.contains(one.getKey()))));
         return Value.Fields.of(chosen);
     }
 

@@ -33,11 +33,13 @@ final class BareNames {
     private static final Set<List<String>> STEADY = Set.of(List.of("each", "key"), List.of("count", "index"));
 
     private final LoadedTree tree;
+    private final Constants constants;
     private final Repetitions repetitions = new Repetitions();
     private int steps;
 
     private BareNames(LoadedTree tree) {
         this.tree = tree;
+        this.constants = new Constants(tree);
     }
 
     /** Address in the configuration → what is written there. */
@@ -66,7 +68,7 @@ final class BareNames {
         resource.body()
                 .blocks()
                 .forEach(block -> set.add(block.type().equals("dynamic") ? block.label(0) : block.type()));
-        return new DeclaredResource(set, names);
+        return new DeclaredResource(set, names, UnsetArguments.of(resource, constants.in(in)));
     }
 
     /** All that a value may be, besides nothing; empty where it may be something else. */

@@ -11,14 +11,16 @@ import java.util.Set;
  * @param set its attributes and blocks
  * @param names attribute → the references that its value can be; an attribute whose value may be anything else is
  *     omitted
+ * @param unset those of {@code set} that are proved to have no value, so that the provider chooses one
  */
-public record DeclaredResource(Set<String> set, Map<String, Set<Named>> names) {
+public record DeclaredResource(Set<String> set, Map<String, Set<Named>> names, Set<String> unset) {
     /** For a resource that the configuration does not declare. */
-    public static final DeclaredResource NOWHERE = new DeclaredResource(Set.of(), Map.of());
+    public static final DeclaredResource NOWHERE = new DeclaredResource(Set.of(), Map.of(), Set.of());
 
     public DeclaredResource {
         set = Frozen.set(set);
         names = Frozen.map(names);
+        unset = Frozen.set(unset);
     }
 
     /**

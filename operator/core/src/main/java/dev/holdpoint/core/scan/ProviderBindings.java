@@ -163,7 +163,7 @@ final class ProviderBindings {
                 : passed(in.caller().get(), name);
     }
 
-    private static Optional<Block> block(ModuleCall in, String name) {
+    static Optional<Block> block(ModuleCall in, String name) {
         return in.body().blocks("provider").stream()
                 .filter(provider -> name.equals(called(provider)))
                 .findFirst();

@@ -24,6 +24,7 @@ public final class QuietChanges {
     private final WrittenValues values;
     private final DestroyProtections protections;
     private final ProviderBindings providers;
+    private final ProviderInstances instances;
     private final LoadedTree tree;
 
     /** A resource or data source where it stands. */
@@ -33,6 +34,7 @@ public final class QuietChanges {
         this.tree = tree;
         values = new WrittenValues(tree);
         providers = new ProviderBindings(values);
+        instances = new ProviderInstances(tree);
         moves = new Moves(tree.calls());
         protections = new DestroyProtections(tree);
         for (ModuleCall module : tree.calls()) {
@@ -97,12 +99,14 @@ public final class QuietChanges {
                     .ifPresent(instead ->
                             pairs.putIfAbsent(through.path() + " " + instead.path(), Map.entry(through, instead)));
         });
-        pairs.forEach((pair, both) -> retargeted(
-                old.providers.places(both.getKey()),
-                now.providers.places(both.getValue()),
-                both.getValue().path(),
-                managed.getOrDefault(pair, 0),
-                found));
+        pairs.forEach((pair, both) -> {
+            SortedMap<String, Written> before = old.providers.places(both.getKey());
+            SortedMap<String, Written> after = new TreeMap<>(now.providers.places(both.getValue()));
+            if (old.instances.areKept(both.getKey(), now.instances, both.getValue())) {
+                after.put("for_each", before.get("for_each"));
+            }
+            retargeted(before, after, both.getValue().path(), managed.getOrDefault(pair, 0), found);
+        });
         return List.copyOf(found);
     }
 

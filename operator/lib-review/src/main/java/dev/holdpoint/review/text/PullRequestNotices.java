@@ -22,9 +22,9 @@ public final class PullRequestNotices {
     /** Why a command was not carried out. */
     public enum Problem {
         SEVERAL_STACKS(
-                "Targets and refresh modes are for one stack, and this pull request edits several. Repair that stack with `holdpoint propose --stack`."),
+                "Targets and refresh modes are for one stack, and this pull request edits several. Repair that stack with `holdpoint propose` and `--stack`."),
         NO_OPTIONS(
-                "This change applies the whole base branch. For targets or a refresh mode, run `holdpoint propose --stack`."),
+                "This change applies the whole base branch. For targets or a refresh mode, run `holdpoint propose` and `--stack`."),
         UNKNOWN("Holdpoint does not understand this command."),
         EDITED("Holdpoint ignores edited comments, because others can edit them. Post the command as a new comment."),
         NO_APPROVAL(

@@ -228,7 +228,8 @@ public record CheckInput(
                 written(one.action())
                         .map(DeclaredResource::set)
                         .filter(set -> !set.isEmpty())
-                        .orElse(usual));
+                        .orElse(usual),
+                written(one.action()).map(DeclaredResource::unset).orElse(Set.of()));
     }
 
     /** What stands written for a thing; empty when no tree is at hand. */

@@ -2,12 +2,12 @@ package dev.holdpoint.core.verdict.input;
 
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.text.Frozen;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The effects of an approved plan that later verdicts depend on. Addresses have no instance keys, which may be sensitive. */
@@ -44,7 +44,7 @@ public record OrderEffects(Map<Kind, Set<String>> entries) {
     public static final String REFRESH_ONLY = "refresh-only";
 
     public OrderEffects {
-        entries = Map.copyOf(entries);
+        entries = Frozen.map(entries);
     }
 
     public Set<String> of(Kind kind) {
@@ -58,7 +58,9 @@ public record OrderEffects(Map<Kind, Set<String>> entries) {
     public OrderEffects with(Kind kind, Stream<String> values) {
         Map<Kind, Set<String>> more = new HashMap<>(entries);
         more.put(
-                kind, values.map(value -> value.replaceAll("\\p{Cntrl}", "?")).collect(Collectors.toUnmodifiableSet()));
+                kind,
+                Frozen.set(
+                        values.map(value -> value.replaceAll("\\p{Cntrl}", "?")).toList()));
         more.values().removeIf(Set::isEmpty);
         return new OrderEffects(more);
     }

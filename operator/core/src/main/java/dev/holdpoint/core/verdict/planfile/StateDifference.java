@@ -145,7 +145,7 @@ public final class StateDifference {
                 .filter(one ->
                         !was.attributes().get(one).equals(now.attributes().get(one)))
                 .findFirst();
-        if (!isSameResource(was.resource(), now.resource(), newer || facts.newVersion())) {
+        if (!isSameResource(was.resource(), now.resource(), newer || facts.newVersion()) && !isCompleted(was, now)) {
             contradictions.put(address, "the plan file's state calls it by another id than the registered one.");
         } else if (isDeposed(address) || was.attributes().equals(now.attributes())) {
             return;
@@ -177,6 +177,15 @@ public final class StateDifference {
                                         && was.get()
                                                 .id()
                                                 .equalsIgnoreCase(now.get().id()))));
+    }
+
+    /** An interrupted create stores only the id, which may look like a global name. The next refresh adds the ARN. */
+    private static boolean isCompleted(StateResource was, StateResource now) {
+        return !was.attributes().containsKey("arn")
+                && !was.attributes().containsKey("self_link")
+                && was.resource()
+                        .map(ResourceIdentity::id)
+                        .equals(now.resource().map(ResourceIdentity::id));
     }
 
     /** The refresh found just that, and started from what is registered. */
