@@ -5,6 +5,7 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.kubernetes.Manifests;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +32,7 @@ final class DiffEntries {
         Stream<ClassifiedChange> changes = model.seen().onlyRefreshes()
                 ? model.plan().drift().stream()
                         .filter(PlannedAction::managed)
+                        .map(action -> Manifests.read(model.seen().terms().catalog(), action))
                         .map(action -> new ClassifiedChange(
                                 action, model.seen().terms().catalog().facts(action, action.address())))
                 : model.seen().classified().stream();

@@ -102,8 +102,10 @@ public final class Redactor {
             Catalog documents, Plan plan, Set<String> secrets, Set<String> registered, Set<String> written) {
         Set<String> all = new HashSet<>(plan.words().secrets());
         all.addAll(secrets);
-        plan.actions().forEach(action -> all.addAll(Marks.replacedSecrets(action.before(), action.after())));
-        plan.actions().forEach(action -> all.addAll(HiddenFields.of(documents, action)));
+        Stream.concat(plan.actions().stream(), plan.drift().stream()).forEach(action -> {
+            all.addAll(Marks.replacedSecrets(action.before(), action.after()));
+            all.addAll(HiddenFields.of(documents, action));
+        });
         // A document that is given as a secret has no harmless parts.
         plan.variables()
                 .values()
@@ -294,6 +296,20 @@ public final class Redactor {
     /** An identifier of a cloud resource. The IDs of RDS look random and are no secret, so only a mark hides them. */
     public String identifier(String text) {
         return RDS_ID.matcher(text).matches() ? taint.scrub(text) : string(text);
+    }
+
+    /** Whether parsing the text would show a value that is masked only as part of a longer secret. */
+    boolean isSplitByParsing(String text, Value document) {
+        String masked = taint.scrub(text);
+        return !masked.equals(text)
+                && NestedJson.scalars(document).stream()
+                        .anyMatch(it -> !masked.contains(it) && taint.scrub(it).equals(it));
+    }
+
+    /** Whether the text has a known secret in an escaped or folded form, which only its parsed document reveals. */
+    boolean hasEscapedSecret(String text, Value document) {
+        return NestedJson.scalars(document).stream()
+                .anyMatch(it -> !taint.scrub(it).equals(it) && !text.contains(it));
     }
 
     /** A verdict, as it may leave. */

@@ -47,11 +47,11 @@ final class TextChange {
     /** Why the lines of a change cannot be shown; empty if they can. */
     static Optional<WithheldText> withheld(String path, Value before, Value after, Redactor redactor) {
         String now = after.plain().orElse("");
-        return isMultiLine(before)
+        return isMultiLine(before) && isMultiLine(after)
                 ? WithheldText.of(path, before.plain().orElseThrow(), redactor)
                         .or(() -> WithheldText.of(path, now, redactor))
                 : WithheldText.ofWhole(path, now, redactor)
-                        .or(() -> WithheldText.of(path, before.plain().orElse(""), redactor));
+                        .or(() -> WithheldText.ofWhole(path, before.plain().orElse(""), redactor));
     }
 
     /** Empty if the lines are {@link #withheld}, or equal once they are redacted. */
@@ -123,7 +123,8 @@ final class TextChange {
         return isMultiLine(value)
                 ? value.plain()
                         .filter(text -> text.length() <= WithheldText.LONGEST)
-                        .flatMap(redactor::document)
+                        .flatMap(text ->
+                                redactor.document(text).filter(document -> !redactor.isSplitByParsing(text, document)))
                 : Optional.empty();
     }
 

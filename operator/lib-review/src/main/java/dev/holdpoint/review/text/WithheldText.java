@@ -40,7 +40,7 @@ enum WithheldText {
             return Optional.of(TOO_LONG);
         }
         return redactor.document(text)
-                .filter(document -> !Marks.secrets(document).isEmpty())
+                .filter(document -> !Marks.secrets(document).isEmpty() || redactor.hasEscapedSecret(text, document))
                 .map(document -> NAMED_SECRET);
     }
 

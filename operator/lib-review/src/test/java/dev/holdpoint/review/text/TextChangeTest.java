@@ -107,4 +107,30 @@ class TextChangeTest {
         assertThat(PlanSummary.of(model)).isNotEmpty();
         assertThat(read).filteredOn(text -> text.length() > 300).hasSize(6).doesNotHaveDuplicates();
     }
+
+    @Test
+    void a_script_that_one_line_replaces_is_not_shown() {
+        assertThat(review("content", "#!/bin/sh~mysql -pSommer2024~", "retired"))
+                .contains("retired")
+                .doesNotContain("Sommer");
+    }
+
+    @Test
+    void a_secret_stays_masked_whether_its_document_is_parsed_or_not() {
+        String whole = "user: admin~licence: Winter2025~";
+        String escaped = "a: 1~licence: 'it''s-Winter2025'~";
+        for (List<String> texts : List.of(
+                List.of(whole, "user: a~licence: b~", whole),
+                List.of("it's-Winter2025", escaped, escaped + "# more~"))) {
+            String plan = """
+    {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
+      {"address": "thing.a", "mode": "managed", "type": "thing", "name": "a", "change": {"actions": ["update"],
+       "before": {"content": "%2$s"}, "after": {"given": "%1$s", "content": "%3$s"}, "after_sensitive": {"given": true}}}]}
+    """.formatted(quoted(texts.get(0)), quoted(texts.get(1)), quoted(texts.get(2)));
+
+            assertThat(Review.of(Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty())))
+                    .contains("content")
+                    .doesNotContain("Winter2025");
+        }
+    }
 }

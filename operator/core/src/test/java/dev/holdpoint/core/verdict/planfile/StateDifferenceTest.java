@@ -13,6 +13,7 @@ import dev.holdpoint.core.verdict.check.Cases;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Which differences between the plan file's state and the registered one an honest engine makes, and which it does not. */
@@ -263,5 +264,23 @@ final class StateDifferenceTest {
                 schema,
                 Optional.of(new ResourceIdentity("db", id, "")),
                 Canonical.digests(Value.Fields.of(attributes)));
+    }
+
+    @Test
+    void a_refresh_may_add_the_arn_that_an_interrupted_create_did_not_store_but_not_change_one() {
+        Value url = new Value.Text("https://queues.example/1/jobs");
+        Map<String, Value> now = Map.of("id", url, "arn", new Value.Text("arn:jobs"));
+        Function<Map<String, Value>, Map<String, StateResource>> state = values -> Map.of(
+                "db.a",
+                new StateResource(
+                        PROVIDER,
+                        0,
+                        ResourceIdentity.of("db", Value.Fields.of(values)),
+                        Canonical.digests(Value.Fields.of(values))));
+        for (Map<String, Value> was :
+                List.of(Map.of("id", url), Map.of("id", url, "arn", new Value.Text("arn:other")))) {
+            assertThat(between(new Cases().drifted("db.a", "db", was, now), state.apply(was), state.apply(now)))
+                    .hasSize(was.containsKey("arn") ? 1 : 0);
+        }
     }
 }
