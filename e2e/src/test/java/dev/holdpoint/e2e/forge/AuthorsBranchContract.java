@@ -208,7 +208,7 @@ abstract class AuthorsBranchContract extends OnTriggeredStack {
             }
         });
         InfrastructureChange change = shop.world.change(Phase.Pending);
-        change.getSpec().source.files.getFirst().content = "locals { key = file(lower(\"KEY\")) }\n";
+        change.getSpec().source.files.getFirst().content = "locals { key = file(uuidv5(\"url\", \"KEY\")) }\n";
         shop.world.kube.client().resource(change).update();
 
         settle();
@@ -218,7 +218,7 @@ abstract class AuthorsBranchContract extends OnTriggeredStack {
                 .isEqualTo("refs/holdpoint/agents/more-memory");
         assertThat(git("log", "--branches", "--tags", "--name-only", "--format="))
                 .doesNotContain(FILE);
-        assertThat(shop.comment()).contains("+locals { key = file(lower(\"KEY\")) }");
+        assertThat(shop.comment()).contains("+locals { key = file(uuidv5(\"url\", \"KEY\")) }");
         reply("carl", shop.number(), "/holdpoint allow " + commit);
         publish();
         assertThat(filesOf(ForgeShop.BRANCH)).contains(FILE);

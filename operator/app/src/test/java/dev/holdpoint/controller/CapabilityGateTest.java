@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class CapabilityGateTest {
 
     private static final String FILE = "shop/read.tf";
-    private static final String READ = "locals { key = file(local.name) }\nlocals { name = \"%s\" }\n";
+    private static final String READ = "locals { key = file(uuidv5(\"url\", local.name)) }\nlocals { name = \"%s\" }\n";
 
     private ShopWorld world;
     private ShopAtWork roles;

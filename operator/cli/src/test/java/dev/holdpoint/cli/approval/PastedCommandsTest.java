@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class PastedCommandsTest {
     private static final String CHANGE = "agents/more-memory";
-    private static final String READ = "locals { key = file(local.name) }\nlocals { name = \"%s\" }\n";
+    private static final String READ = "locals { key = file(uuidv5(\"url\", local.name)) }\nlocals { name = \"%s\" }\n";
 
     private ShopWorld world;
     private ShopAtWork roles;
