@@ -31,7 +31,9 @@ final class GiteaPermissionTest extends OnTriggeredStack {
                 stack.getSpec().capabilities = new CapabilitiesSpec();
             }
         });
-        cloneAs("dora").commit(FILE, "locals { key = file(uuidv5(\"url\", \"KEY\")) }\n").push(BRANCH);
+        cloneAs("dora")
+                .commit(FILE, "locals { key = file(uuidv5(\"url\", \"KEY\")) }\n")
+                .push(BRANCH);
         long number = hosted.open("dora", BRANCH, "Read the key", "It is needed.");
         nextChange();
         shop.roles.control();

@@ -62,7 +62,8 @@ final class ModuleRoundTest {
     private static final String SOURCE = "capability-module-source";
 
     /** A read of a computed path, which is a capability. */
-    private static final String READ = "locals {\n  name = \"main.tf\"\n  text = fileexists(uuidv5(\"url\", local.name))\n}\n";
+    private static final String READ =
+            "locals {\n  name = \"main.tf\"\n  text = fileexists(uuidv5(\"url\", local.name))\n}\n";
 
     private final List<ModuleCache> caches = new ArrayList<>();
     private final RoleCache operator = new RoleCache();

@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A stack that only observes, with the real operator and attestor, and a team that pushes to the base branch. */
 @Tag("slow")
 final class ObservingStackTest {
-    private static final String READ = "locals { key = file(uuidv5(\"url\", local.name)) }\nlocals { name = \"a.txt\" }\n";
+    private static final String READ =
+            "locals { key = file(uuidv5(\"url\", local.name)) }\nlocals { name = \"a.txt\" }\n";
     private static final String BASELINE = "refs/holdpoint/_baselines/" + Shop.STACK;
 
     private ShopWorld world;

@@ -57,8 +57,8 @@ class CommentCommandTest {
 
     @Test
     void an_unknown_word_is_named() {
-        assertThat(read("/holdpoint plan -target=a.b"))
-                .contains(new CommentCommand.Invalid(Problem.UNKNOWN, "-target=a.b"));
+        assertThat(read("/holdpoint plan -exclude=a.b"))
+                .contains(new CommentCommand.Invalid(Problem.UNKNOWN, "-exclude=a.b"));
         assertThat(read("/holdpoint")).contains(new CommentCommand.Invalid(Problem.UNKNOWN, ""));
     }
 
