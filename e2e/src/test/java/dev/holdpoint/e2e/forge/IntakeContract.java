@@ -130,7 +130,8 @@ abstract class IntakeContract extends OnTriggeredStack {
 
         assertThat(shop.page().state()).isEqualTo(PullRequestState.Open);
         assertThat(hosted.status(shop.page().headCommit())).contains(State.PENDING);
-        assertThat(shop.comment()).contains("The edits are not merged yet", "comment `/holdpoint plan`");
+        assertThat(String.join("\n", hosted.comments(number)))
+                .contains("The edits are not merged yet", "comment `/holdpoint plan`");
         assertThat(filesOf("main")).doesNotContain(FILE);
 
         hosted.comment("dora", number, "/holdpoint plan");
