@@ -71,7 +71,7 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
         return connected(changes -> {
             List<String> notes = new ArrayList<>();
             return planned(
-                    changes, changes.proposer(namespace, request, notes::add).open(), end, notes);
+                    changes, changes.proposer(namespace, request, notes::add).openOnce(), end, notes);
         });
     }
 

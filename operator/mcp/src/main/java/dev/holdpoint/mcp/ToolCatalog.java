@@ -13,11 +13,17 @@ import io.modelcontextprotocol.server.McpServerFeatures.SyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
 import io.modelcontextprotocol.spec.McpSchema.Tool;
 import io.modelcontextprotocol.spec.McpSchema.ToolAnnotations;
+import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The tools as a client sees them. None approves, applies, unlocks, or reads a state or a secret. */
 final class ToolCatalog {
@@ -32,6 +38,9 @@ final class ToolCatalog {
 
     /** The messages are shared with the command line, whose flags are arguments here. */
     private static final Pattern FLAG = Pattern.compile("(?<=^| )--(stack|expect|replace|reapply|title)\\b");
+
+    /** Gemini CLI adds this to every tool for its own scheduler, and forwards it. Any other unknown argument may be a typo that matters. */
+    private static final Set<String> CLIENT_ARGUMENTS = Set.of("wait_for_previous");
 
     private enum ToolEffect {
         READS,
@@ -121,9 +130,10 @@ final class ToolCatalog {
             Class<A> arguments,
             Class<R> result,
             Function<A, R> work) {
-        Map<String, Object> input = RecordSchema.of(arguments);
-        input.put("additionalProperties", false);
-        Tool tool = Tool.builder(name, input)
+        List<String> known = Stream.of(arguments.getRecordComponents())
+                .map(RecordComponent::getName)
+                .toList();
+        Tool tool = Tool.builder(name, RecordSchema.of(arguments))
                 .title(title)
                 .description(description)
                 .outputSchema(RecordSchema.of(result))
@@ -136,9 +146,17 @@ final class ToolCatalog {
                         null))
                 .build();
         return new SyncToolSpecification(tool, (exchange, call) -> {
+            Map<String, Object> values = new TreeMap<>(Objects.requireNonNullElse(call.arguments(), Map.of()));
+            values.keySet().removeAll(CLIENT_ARGUMENTS);
+            Optional<String> unknown =
+                    values.keySet().stream().filter(it -> !known.contains(it)).findFirst();
+            if (unknown.isPresent()) {
+                return error(name + " has no argument `" + unknown.get() + "`. It takes "
+                        + (known.isEmpty() ? "none" : String.join(", ", known)) + ".");
+            }
             A given;
             try {
-                given = JSON.convertValue(call.arguments() == null ? Map.of() : call.arguments(), arguments);
+                given = JSON.convertValue(values, arguments);
             } catch (IllegalArgumentException e) {
                 return error("The arguments do not match the input schema of " + name + ".");
             }

@@ -109,6 +109,32 @@ final class McpServerTest {
     }
 
     @Test
+    void only_the_argument_that_gemini_adds_is_ignored() throws IOException {
+        install();
+        assertThat(call("list_stacks", Map.of("wait_for_previous", true)).path("stacks"))
+                .hasSize(1);
+        assertThat(error("propose_change", Map.of("title", "A", "reason", "B.", "stak", "shop")))
+                .contains("no argument `stak`", "stack");
+    }
+
+    @Test
+    void a_repeated_proposal_opens_no_second_change() throws IOException {
+        install();
+        Path file = folder.resolve("infra/shop/main.tf");
+        Map<String, String> proposal = Map.of("title", "A", "reason", "B.");
+        Files.writeString(file, "locals {\n  size = 2\n");
+        assertThat(error("propose_change", proposal)).contains("main.tf:3", "Correct the syntax");
+
+        Files.writeString(file, "locals {\n  size = 2\n}\n");
+        String first = call("propose_change", proposal).at("/status/change").asText();
+        assertThat(call("propose_change", proposal).at("/status/change").asText())
+                .isEqualTo(first);
+
+        Files.writeString(file, "locals {\n  size = 3\n}\n");
+        assertThat(error("propose_change", proposal)).contains(first, "Revise that change");
+    }
+
+    @Test
     void parallel_calls_are_all_answered() throws IOException {
         for (int i = 0; i < 40; i++) {
             send(Map.of("jsonrpc", "2.0", "id", ++id, "method", "tools/call", "params", Map.of("name", "list_stacks")));

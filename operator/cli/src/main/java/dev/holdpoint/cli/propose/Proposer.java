@@ -8,6 +8,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.cli.ChangeFinder;
+import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
@@ -16,6 +17,7 @@ import dev.holdpoint.cli.check.StackCheckout;
 import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -40,6 +42,9 @@ public final class Proposer {
     private final Consumer<String> progress;
     private final Consumer<String> warnings;
 
+    /** Whether an open change with the same title counts as an earlier attempt of this request. */
+    private boolean once;
+
     public Proposer(
             KubernetesClient client,
             String namespace,
@@ -61,6 +66,48 @@ public final class Proposer {
         return request.reapply()
                 ? reapply(request.stack(), refusedReapply())
                 : propose(request.stack(), Optional.empty());
+    }
+
+    /** Like {@link #open}, for a caller that repeats a request when it misses the answer. Never ends another change. */
+    public Opened openOnce() {
+        once = true;
+        return open();
+    }
+
+    private Optional<InfrastructureChange> withSameTitle(ChangeSpec asked) {
+        List<InfrastructureChange> found = new ArrayList<>();
+        new ChangeFinder(client, namespace).forEach(change -> {
+            ChangeSpec spec = change.getSpec();
+            if (spec.title.equals(asked.title)
+                    && spec.requester.equals(asked.requester)
+                    && spec.stacks.equals(asked.stacks)
+                    && isRevisable(change)
+                    && !ChangeObservation.of(change).hasEnded()) {
+                found.add(change);
+            }
+        });
+        return found.stream()
+                .filter(change -> found.stream()
+                        .noneMatch(other -> change.getMetadata().getName().equals(other.getSpec().supersedes)))
+                .findFirst();
+    }
+
+    private InfrastructureChange repeated(ChangeSpec asked, InfrastructureChange open) {
+        if (!asksTheSame(asked, open)) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "your change " + ChangeName.of(open)
+                            + " has this title, and other edits or options. Revise that change, or give another --title for a separate one");
+        }
+        progress.accept("This change was already open.");
+        return open;
+    }
+
+    private boolean asksTheSame(ChangeSpec asked, InfrastructureChange earlier) {
+        var json = client.getKubernetesSerialization();
+        ChangeSpec compared = json.clone(asked);
+        compared.supersedes = earlier.getSpec().supersedes;
+        return json.asJson(compared).equals(json.asJson(earlier.getSpec()));
     }
 
     /** No checkout remembers a change without edits. The caller's refused one is revised, so that its pull request continues. */
@@ -268,13 +315,15 @@ public final class Proposer {
         asked.reasoning = Optional.ofNullable(request.reason())
                 .or(() -> before.map(it -> it.reasoning))
                 .orElse(asked.title);
-        asked.supersedes = before.map(it -> it.supersedes).orElse(null);
-        var json = client.getKubernetesSerialization();
+        Optional<InfrastructureChange> attempt = once ? withSameTitle(asked) : Optional.empty();
+        if (attempt.isPresent()) {
+            return repeated(asked, attempt.get());
+        }
         if (earlier.isPresent()
                 && ChangeState.isOpen(earlier.get())
                 && !PlanScopes.isAppliedInPart(earlier.get())
                 && !lacksLift(earlier.get())
-                && json.asJson(asked).equals(json.asJson(before.get()))) {
+                && asksTheSame(asked, earlier.get())) {
             return earlier.get();
         }
         asked.supersedes = earlier.map(it -> it.getMetadata().getName()).orElse(null);

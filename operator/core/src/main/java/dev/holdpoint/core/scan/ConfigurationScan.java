@@ -150,7 +150,7 @@ public final class ConfigurationScan {
                         UNREADABLE,
                         Place.of(path, at),
                         "the scan does not understand it: " + why + ".",
-                        "Write it more simply; what cannot be read before the plan is not planned.");
+                        "Correct the syntax there. If the engine accepts the file, write that part more simply.");
                 yield Optional.empty();
             }
         };
