@@ -22,6 +22,8 @@ spec:
   accounts: {plan: prod, apply: prod}
   policies: [shop]
   forgeReviews: Count
+  drafts: {maxOpen: 5}
+  publishInventory: true
   triggers: [PullRequest]
   # With capabilities on both stacks, an edit of a shared module gets one pull request for both.
   capabilities:

@@ -22,6 +22,8 @@ spec:
   accounts: {plan: staging, apply: staging}
   policies: [shop]
   forgeReviews: Count
+  drafts: {maxOpen: 5}
+  publishInventory: true
   triggers: [PullRequest]
   capabilities:
     baseline: ${baseline}

@@ -37,8 +37,9 @@ spec:
         variables.change && ((request.operation == 'CREATE' && !dyn(object).spec.?source.?state.hasValue())
           || (request.operation == 'UPDATE'
               && oldObject.spec.requester == request.userInfo.username
-              && has(object.spec.withdrawal)))
-      message: "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own, nothing else. Put what you want done into a change: people review its plan, and Holdpoint applies it. Importing state is for people."
+              && (has(object.spec.withdrawal)
+                    || (dyn(oldObject).spec.?draft.orValue(false) && !dyn(object).spec.?draft.orValue(true)))))
+      message: "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own or mark them ready, nothing else. Put what you want done into a change: people review its plan, and Holdpoint applies it. Importing state is for people."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -65,6 +65,9 @@ spec:
                 maxLength: 200
                 pattern: "^[A-Za-z0-9._/-]+$"
                 type: string
+              draft:
+                description: "True plans the change without calling reviewers, and nobody can approve it. Set it to false to mark it ready. It cannot be set to true later."
+                type: boolean
               intent:
                 description: "The effects that the plan is expected to have. Without it, any delete, replace or forget is refused."
                 properties:
@@ -534,6 +537,13 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              diff:
+                description: "The plan's diff, redacted as in the review. Removed when the change has ended."
+                maxLength: 65536
+                type: string
+              draft:
+                description: True if this round's plan or refusal was reported for a draft.
+                type: boolean
               findings:
                 description: "Findings of the rules, most severe first."
                 items:
@@ -599,6 +609,7 @@ spec:
                       - Applying
                       - Approved
                       - AwaitingApproval
+                      - Drafted
                       - Expired
                       - Failed
                       - Merged
@@ -776,6 +787,7 @@ spec:
                 - Applying
                 - Approved
                 - AwaitingApproval
+                - Drafted
                 - Expired
                 - Failed
                 - Merged
@@ -1133,6 +1145,9 @@ spec:
                     description: The id of the comment that shows the plan.
                     minimum: 1.0
                     type: integer
+                  draft:
+                    description: True while Holdpoint has marked its own pull request as a draft.
+                    type: boolean
                   feedback:
                     description: "The newest reviews and comments by people on the roster, oldest first."
                     items:
@@ -1462,10 +1477,10 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: "holdpoint/F1: a change is immutable once created; set spec.withdrawal and create a new one"
-          rule: self.spec.title == oldSelf.spec.title && self.spec.reasoning == oldSelf.spec.reasoning && self.spec.stacks == oldSelf.spec.stacks && has(self.spec.baseBranch) == has(oldSelf.spec.baseBranch) && (!has(self.spec.baseBranch) || self.spec.baseBranch == oldSelf.spec.baseBranch) && self.spec.source == oldSelf.spec.source && has(self.spec.replace) == has(oldSelf.spec.replace) && (!has(self.spec.replace) || self.spec.replace == oldSelf.spec.replace) && has(self.spec.targets) == has(oldSelf.spec.targets) && (!has(self.spec.targets) || self.spec.targets == oldSelf.spec.targets) && has(self.spec.refresh) == has(oldSelf.spec.refresh) && (!has(self.spec.refresh) || self.spec.refresh == oldSelf.spec.refresh) && has(self.spec.intent) == has(oldSelf.spec.intent) && (!has(self.spec.intent) || self.spec.intent == oldSelf.spec.intent) && self.spec.requester == oldSelf.spec.requester && has(self.spec.supersedes) == has(oldSelf.spec.supersedes) && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes) && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal) && self.spec.withdrawal == oldSelf.spec.withdrawal))
+          rule: self.spec.title == oldSelf.spec.title && self.spec.reasoning == oldSelf.spec.reasoning && self.spec.stacks == oldSelf.spec.stacks && has(self.spec.baseBranch) == has(oldSelf.spec.baseBranch) && (!has(self.spec.baseBranch) || self.spec.baseBranch == oldSelf.spec.baseBranch) && self.spec.source == oldSelf.spec.source && has(self.spec.replace) == has(oldSelf.spec.replace) && (!has(self.spec.replace) || self.spec.replace == oldSelf.spec.replace) && has(self.spec.targets) == has(oldSelf.spec.targets) && (!has(self.spec.targets) || self.spec.targets == oldSelf.spec.targets) && has(self.spec.refresh) == has(oldSelf.spec.refresh) && (!has(self.spec.refresh) || self.spec.refresh == oldSelf.spec.refresh) && has(self.spec.intent) == has(oldSelf.spec.intent) && (!has(self.spec.intent) || self.spec.intent == oldSelf.spec.intent) && self.spec.requester == oldSelf.spec.requester && has(self.spec.supersedes) == has(oldSelf.spec.supersedes) && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes) && has(self.spec.draft) == has(oldSelf.spec.draft) && (!has(self.spec.draft) || !self.spec.draft || oldSelf.spec.draft) && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal) && self.spec.withdrawal == oldSelf.spec.withdrawal))
           reason: FieldValueForbidden
         - message: "holdpoint/F2: this phase does not follow the one before; Holdpoint itself moves a change, see its message"
-          rule: "!has(self.status) || !has(self.status.phase) ? (!has(oldSelf.status) || !has(oldSelf.status.phase)) : (!has(oldSelf.status) || !has(oldSelf.status.phase)) ? self.status.phase == 'Pending' : self.status.phase == oldSelf.status.phase || self.status.phase in {'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Planning': ['AwaitingApproval', 'Reviewed', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Reviewed': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Applying': ['Applied', 'Failed'],'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': [], 'Merged': []}[oldSelf.status.phase]"
+          rule: "!has(self.status) || !has(self.status.phase) ? (!has(oldSelf.status) || !has(oldSelf.status.phase)) : (!has(oldSelf.status) || !has(oldSelf.status.phase)) ? self.status.phase == 'Pending' : self.status.phase == oldSelf.status.phase || self.status.phase in {'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Planning': ['AwaitingApproval', 'Reviewed', 'Drafted', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Drafted': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Reviewed': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Applying': ['Applied', 'Failed'],'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': [], 'Merged': []}[oldSelf.status.phase]"
           reason: FieldValueForbidden
         - message: "holdpoint/F2: rounds only rise; Holdpoint itself begins the next one"
           rule: '!has(oldSelf.status) || !has(oldSelf.status.round) || (has(self.status) && has(self.status.round) && self.status.round >= oldSelf.status.round)'
@@ -1474,10 +1489,10 @@ spec:
           rule: '!has(oldSelf.status) || (has(self.status) && (!has(oldSelf.status.branch) || has(self.status.branch)) && (!has(oldSelf.status.plan) || has(self.status.plan)) && (!has(oldSelf.status.approval) || has(self.status.approval)) && (!has(oldSelf.status.order) || has(self.status.order)) && (!has(oldSelf.status.outcome) || has(self.status.outcome)))'
           reason: FieldValueForbidden
         - message: "holdpoint/F3: the approval is not for this plan, head and round, or has too few distinct, unbarred approvers; people approve by signed tags in Git (APPROVE.txt on the change's branch)"
-          rule: "!has(self.status) || !has(self.status.phase) || !(self.status.phase in ['Approved', 'Applying', 'Applied']) || (has(self.status.plan) && has(self.status.approval) && has(self.status.plan.digest) && has(self.status.plan.head) && has(self.status.plan.barred) && has(self.status.approval.planDigest) && has(self.status.approval.head) && has(self.status.approval.round) && has(self.status.approval.required) && has(self.status.approval.approvers) && has(self.status.approval.order) && self.status.approval.planDigest == self.status.plan.digest && self.status.approval.head == self.status.plan.head && self.status.approval.round == self.status.round && self.status.plan.round == self.status.round && size(self.status.approval.approvers) >= self.status.approval.required && self.status.approval.approvers.all(a, self.status.approval.approvers.exists_one(b, b == a) && !(a in self.status.plan.barred)))"
+          rule: "!has(self.status) || !has(self.status.phase) || !(self.status.phase in ['Approved', 'Applying', 'Applied']) || (has(self.status.plan) && has(self.status.approval) && !(has(self.spec.draft) && self.spec.draft) && has(self.status.plan.digest) && has(self.status.plan.head) && has(self.status.plan.barred) && has(self.status.approval.planDigest) && has(self.status.approval.head) && has(self.status.approval.round) && has(self.status.approval.required) && has(self.status.approval.approvers) && has(self.status.approval.order) && self.status.approval.planDigest == self.status.plan.digest && self.status.approval.head == self.status.plan.head && self.status.approval.round == self.status.round && self.status.plan.round == self.status.round && size(self.status.approval.approvers) >= self.status.approval.required && self.status.approval.approvers.all(a, self.status.approval.approvers.exists_one(b, b == a) && !(a in self.status.plan.barred)))"
           reason: FieldValueForbidden
         - message: "holdpoint/F4: a plan never changes within a round; set spec.withdrawal and create a new change"
-          rule: '!has(oldSelf.status) || !has(oldSelf.status.plan) || !has(self.status) || !has(self.status.plan) || self.status.plan == oldSelf.status.plan || self.status.plan.round > oldSelf.status.plan.round'
+          rule: '!has(oldSelf.status) || !has(oldSelf.status.plan) || !has(self.status) || !has(self.status.plan) || self.status.plan == oldSelf.status.plan || self.status.plan.round > oldSelf.status.plan.round || (has(self.spec.draft) && has(oldSelf.status.draft) && oldSelf.status.phase == ''Planning'' && self.status.plan.round == oldSelf.status.plan.round && self.status.plan.digest == oldSelf.status.plan.digest)'
           reason: FieldValueForbidden
         - message: "holdpoint/F4: an approval never changes within a round; withdraw the change if it must not be applied"
           rule: '!has(oldSelf.status) || !has(oldSelf.status.approval) || !has(self.status) || !has(self.status.approval) || self.status.approval == oldSelf.status.approval || self.status.approval.round > oldSelf.status.approval.round'

@@ -64,7 +64,8 @@ spec:
     - expression: |-
         request.operation != 'UPDATE' || !variables.controller
           || ((variables.pullRequest || variables.unapplied) && has(object.spec.withdrawal))
-      message: "holdpoint/A2: the controller updates a change only to withdraw one that it created; ask the requester to set spec.withdrawal"
+        || (variables.pullRequest && oldObject.spec.?draft.orValue(false) && !object.spec.?draft.orValue(true))
+      message: "holdpoint/A2: the controller updates a change only to withdraw one that it created, or to mark it ready; ask the requester to set spec.withdrawal"
       reason: Forbidden
     - expression: "variables.controller || (size(object.metadata.?ownerReferences.orValue([])) == 0 && size(object.metadata.?finalizers.orValue([])) == 0)"
       message: "holdpoint/A2: a change has no ownerReferences and no finalizers; leave them out"

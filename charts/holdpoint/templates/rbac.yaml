@@ -17,6 +17,9 @@ rules:
 - apiGroups: [holdpoint.dev]
   resources: [infrastructurestacks/status, changerepositories/status, changepolicies/status, approverrosters/status, deletionguards/status]
   verbs: [get, update, patch]
+- apiGroups: [holdpoint.dev]
+  resources: [stackinventories]
+  verbs: [get, list, create, update, delete]
 - apiGroups: ["", events.k8s.io]
   resources: [events]
   verbs: [create, patch]
@@ -431,7 +434,7 @@ rules:
 # Half of the rules are in the kinds.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
-  resourceNames: [approverrosters.holdpoint.dev, breakglasses.holdpoint.dev, changepolicies.holdpoint.dev, changerepositories.holdpoint.dev, deletionguards.holdpoint.dev, infrastructurechanges.holdpoint.dev, infrastructureplans.holdpoint.dev, infrastructurestacks.holdpoint.dev, stackstates.holdpoint.dev]
+  resourceNames: [approverrosters.holdpoint.dev, breakglasses.holdpoint.dev, changepolicies.holdpoint.dev, changerepositories.holdpoint.dev, deletionguards.holdpoint.dev, infrastructurechanges.holdpoint.dev, infrastructureplans.holdpoint.dev, infrastructurestacks.holdpoint.dev, stackinventories.holdpoint.dev, stackstates.holdpoint.dev]
   verbs: [get]
 - apiGroups: [holdpoint.dev]
   resources: [breakglasses]
@@ -634,13 +637,13 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdpoint-reten
 subjects:
 - {kind: ServiceAccount, name: retention, namespace: holdpoint-system}
 ---
-# `holdpoint propose` finds the stack that an edit belongs to.
+# `holdpoint propose` finds the stack that an edit belongs to, and `holdpoint resources` reads its inventory.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-agents}
 rules:
 - apiGroups: [holdpoint.dev]
-  resources: [infrastructurestacks, changerepositories]
+  resources: [infrastructurestacks, changerepositories, stackinventories]
   verbs: [get, list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1208,8 +1208,9 @@ spec:
         variables.change && ((request.operation == 'CREATE' && !dyn(object).spec.?source.?state.hasValue())
           || (request.operation == 'UPDATE'
               && oldObject.spec.requester == request.userInfo.username
-              && has(object.spec.withdrawal)))
-      message: "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own, nothing else. Put what you want done into a change: people review its plan, and Holdpoint applies it. Importing state is for people."
+              && (has(object.spec.withdrawal)
+                    || (dyn(oldObject).spec.?draft.orValue(false) && !dyn(object).spec.?draft.orValue(true)))))
+      message: "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own or mark them ready, nothing else. Put what you want done into a change: people review its plan, and Holdpoint applies it. Importing state is for people."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1285,7 +1286,8 @@ spec:
     - expression: |-
         request.operation != 'UPDATE' || !variables.controller
           || ((variables.pullRequest || variables.unapplied) && has(object.spec.withdrawal))
-      message: "holdpoint/A2: the controller updates a change only to withdraw one that it created; ask the requester to set spec.withdrawal"
+        || (variables.pullRequest && oldObject.spec.?draft.orValue(false) && !object.spec.?draft.orValue(true))
+      message: "holdpoint/A2: the controller updates a change only to withdraw one that it created, or to mark it ready; ask the requester to set spec.withdrawal"
       reason: Forbidden
     - expression: "variables.controller || (size(object.metadata.?ownerReferences.orValue([])) == 0 && size(object.metadata.?finalizers.orValue([])) == 0)"
       message: "holdpoint/A2: a change has no ownerReferences and no finalizers; leave them out"
@@ -1354,7 +1356,7 @@ spec:
     - expression: variables.controller || variables.attestor || variables.apply
       message: "holdpoint/F5: the status of a change is written by the controller, the attestor and the apply run of its stack; approve with a signed tag, not with a status"
       reason: Forbidden
-    - expression: "!variables.moves || (variables.controller && variables.edge in ['>Pending', 'Pending>Open', 'Open>Planning', 'Planning>AwaitingApproval', 'Planning>Reviewed', 'Reviewed>Planning', 'Pending>Refused', 'Open>Refused', 'Planning>Refused', 'Planning>Failed', 'Refused>Planning', 'AwaitingApproval>Planning', 'Approved>Planning', 'Rejected>Planning', 'Pending>Withdrawn', 'Pending>Superseded', 'Pending>Expired', 'Pending>Merged', 'Open>Withdrawn', 'Open>Superseded', 'Open>Expired', 'Open>Merged', 'Planning>Withdrawn', 'Planning>Superseded', 'Planning>Expired', 'Planning>Merged', 'Refused>Withdrawn', 'Refused>Superseded', 'Refused>Expired', 'Refused>Merged', 'Reviewed>Withdrawn', 'Reviewed>Superseded', 'Reviewed>Expired', 'Reviewed>Merged', 'AwaitingApproval>Withdrawn', 'AwaitingApproval>Superseded', 'AwaitingApproval>Expired', 'AwaitingApproval>Merged', 'Rejected>Withdrawn', 'Rejected>Superseded', 'Rejected>Expired', 'Rejected>Merged', 'Approved>Withdrawn', 'Approved>Superseded', 'Approved>Expired', 'Approved>Merged']) || (variables.attestor && variables.edge in ['AwaitingApproval>Approved', 'AwaitingApproval>Rejected', 'Rejected>Planning', 'Approved>Failed', 'Applying>Failed']) || (variables.apply && variables.edge in ['Approved>Applying', 'Applying>Applied', 'Applying>Failed'])"
+    - expression: "!variables.moves || (variables.controller && variables.edge in ['>Pending', 'Pending>Open', 'Open>Planning', 'Planning>AwaitingApproval', 'Planning>Reviewed', 'Reviewed>Planning', 'Planning>Drafted', 'Drafted>Planning', 'Pending>Refused', 'Open>Refused', 'Planning>Refused', 'Planning>Failed', 'Refused>Planning', 'AwaitingApproval>Planning', 'Approved>Planning', 'Rejected>Planning', 'Pending>Withdrawn', 'Pending>Superseded', 'Pending>Expired', 'Pending>Merged', 'Open>Withdrawn', 'Open>Superseded', 'Open>Expired', 'Open>Merged', 'Planning>Withdrawn', 'Planning>Superseded', 'Planning>Expired', 'Planning>Merged', 'Refused>Withdrawn', 'Refused>Superseded', 'Refused>Expired', 'Refused>Merged', 'Reviewed>Withdrawn', 'Reviewed>Superseded', 'Reviewed>Expired', 'Reviewed>Merged', 'Drafted>Withdrawn', 'Drafted>Superseded', 'Drafted>Expired', 'Drafted>Merged', 'AwaitingApproval>Withdrawn', 'AwaitingApproval>Superseded', 'AwaitingApproval>Expired', 'AwaitingApproval>Merged', 'Rejected>Withdrawn', 'Rejected>Superseded', 'Rejected>Expired', 'Rejected>Merged', 'Approved>Withdrawn', 'Approved>Superseded', 'Approved>Expired', 'Approved>Merged']) || (variables.attestor && variables.edge in ['AwaitingApproval>Approved', 'AwaitingApproval>Rejected', 'Rejected>Planning', 'Approved>Failed', 'Applying>Failed']) || (variables.apply && variables.edge in ['Approved>Applying', 'Applying>Applied', 'Applying>Failed'])"
       message: "holdpoint/F5: this writer may not move a change from its phase to that one; people vote in Git, and the roles move it"
       reason: Forbidden
     - expression: |-
@@ -1365,8 +1367,8 @@ spec:
     - expression: variables.attestor || (object.?status.?approval == oldObject.?status.?approval && object.?status.?votes == oldObject.?status.?votes && object.?status.?stop == oldObject.?status.?stop)
       message: "holdpoint/F5: of the status, approval, votes, stop are written by the attestor alone; open, approve or withdraw a change instead"
       reason: Forbidden
-    - expression: variables.controller || (object.?status.?branch == oldObject.?status.?branch && object.?status.?plan == oldObject.?status.?plan && object.?status.?round == oldObject.?status.?round && object.?status.?run == oldObject.?status.?run && object.?status.?findings == oldObject.?status.?findings && object.?status.?tier == oldObject.?status.?tier && object.?status.?summary == oldObject.?status.?summary && object.?status.?pullRequest == oldObject.?status.?pullRequest)
-      message: "holdpoint/F5: of the status, branch, plan, round, run, findings, tier, summary, pullRequest are written by the controller alone; open, approve or withdraw a change instead"
+    - expression: variables.controller || (object.?status.?branch == oldObject.?status.?branch && object.?status.?plan == oldObject.?status.?plan && object.?status.?round == oldObject.?status.?round && object.?status.?run == oldObject.?status.?run && object.?status.?findings == oldObject.?status.?findings && object.?status.?tier == oldObject.?status.?tier && object.?status.?summary == oldObject.?status.?summary && object.?status.?diff == oldObject.?status.?diff && object.?status.?draft == oldObject.?status.?draft && object.?status.?pullRequest == oldObject.?status.?pullRequest)
+      message: "holdpoint/F5: of the status, branch, plan, round, run, findings, tier, summary, diff, draft, pullRequest are written by the controller alone; open, approve or withdraw a change instead"
       reason: Forbidden
     - expression: variables.apply || (object.?status.?order == oldObject.?status.?order && object.?status.?progress == oldObject.?status.?progress)
       message: "holdpoint/F5: of the status, order, progress are written by the apply run alone; open, approve or withdraw a change instead"

@@ -30,8 +30,8 @@ final class AgentCheckout {
                 .run();
     }
 
-    /** The change that {@code holdpoint propose} opened, and the command's exit code. */
-    record Proposed(String change, int exit) {}
+    /** The change that {@code holdpoint propose} opened, and the command's exit code and output. */
+    record Proposed(String change, int exit, String output) {}
 
     /** Edits a file and shows the difference. */
     void edit(String path, UnaryOperator<String> edit) {
@@ -43,8 +43,19 @@ final class AgentCheckout {
                 command(folder, Stream.of("git", "diff", "--no-color")).run());
     }
 
-    Proposed propose(String title, String reason, String expect) {
-        List<String> words = List.of("propose", "--title", title, "--reason", reason, "--expect", expect);
+    Proposed propose(String title, String reason, String... options) {
+        Command.Result result =
+                holdpoint(Stream.concat(Stream.of("propose", "--title", title, "--reason", reason), Stream.of(options))
+                        .toList());
+        Matcher found = CHANGE.matcher(result.output());
+        if (!found.find()) {
+            throw new IllegalStateException("the agent could not open its change");
+        }
+        return new Proposed(found.group(1), result.exit(), result.output());
+    }
+
+    /** Runs the CLI with the agent's credential, and shows it. */
+    Command.Result holdpoint(List<String> words) {
         Command.Result result = command(
                         folder, Stream.concat(Stream.of(site.holdpoint().toString()), words.stream()))
                 .with("KUBECONFIG", agent.kubeconfig().toString())
@@ -56,11 +67,7 @@ final class AgentCheckout {
                         .map(word -> word.contains(" ") ? "'" + word + "'" : word)
                         .collect(Collectors.joining(" ", "holdpoint ", "")),
                 result.output());
-        Matcher opened = CHANGE.matcher(result.output());
-        if (!opened.find()) {
-            throw new IllegalStateException("the agent could not open its change");
-        }
-        return new Proposed(opened.group(1), result.exit());
+        return result;
     }
 
     private Command command(Path where, Stream<String> words) {

@@ -64,6 +64,12 @@ record DemoPullRequest(GiteaServer gitea, ChangeWatch changes, String change, St
         changes.show().typed(person, "# clicks Approve on " + url, "");
     }
 
+    boolean isDraftWithoutReviewers() {
+        JsonNode pull = get("");
+        return pull.path("draft").asBoolean()
+                && pull.path("requested_reviewers").isEmpty();
+    }
+
     boolean isMerged() {
         return get("").path("merged").asBoolean();
     }

@@ -47,6 +47,7 @@ record FakeGitHubJson(FakeGitHubState state) {
                 .put("state", pull.open ? "open" : "closed")
                 .put("title", pull.title)
                 .put("body", pull.body.isEmpty() ? null : pull.body)
+                .put("node_id", "PR_" + pull.number)
                 .put("draft", pull.draft)
                 .put("created_at", pull.created.toString())
                 .put("updated_at", pull.updated.toString())

@@ -112,6 +112,7 @@ record FakeGitHubPulls(FakeGitHubState state, FakeGitHubJson json) {
                 base,
                 body.path("title").asText(),
                 body.path("body").asText());
+        pull.draft = body.path("draft").asBoolean();
         return Response.json(201, json.pull(pull));
     }
 

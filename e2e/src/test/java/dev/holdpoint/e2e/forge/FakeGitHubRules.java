@@ -19,9 +19,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** How the fake GitHub applies its rulesets to a pull request, and the two GraphQL queries that it answers. */
+/** How the fake GitHub applies its rulesets to a pull request, and the GraphQL requests that it answers. */
 record FakeGitHubRules(FakeGitHubState state) {
+    private static final Pattern DRAFT_MUTATION = Pattern.compile(
+            "mutation.* (convertPullRequestToDraft|markPullRequestReadyForReview)\\(input: \\{pullRequestId: \\$id}\\).*");
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String UNSIGNED = "Commits must have verified signatures.";
     private static final String CHECKS = "required_status_checks";
@@ -181,9 +187,21 @@ record FakeGitHubRules(FakeGitHubState state) {
         if (token.isEmpty()) {
             return FakeGitHubCall.error(401, "Bad credentials");
         }
-        if (!FakeGitHubApps.grants(token.get().scopes(), "pull_requests:read")) {
+        Matcher mutation = DRAFT_MUTATION.matcher(request.json().path("query").asText());
+        if (!(mutation.matches() ? Stream.of("pull_requests:write", "contents:write") : Stream.of("pull_requests:read"))
+                .allMatch(scope -> FakeGitHubApps.grants(token.get().scopes(), scope))) {
             return Response.json(
                     200, Map.of("errors", List.of(Map.of("type", "FORBIDDEN", "message", "Resource not accessible"))));
+        }
+        if (mutation.matches()) {
+            Pull pull = state.pull(Long.parseLong(
+                            request.json().at("/variables/id").asText().substring("PR_".length())))
+                    .orElseThrow();
+            pull.draft = mutation.group(1).startsWith("convert");
+            pull.updated = state.now();
+            return Response.json(
+                    200,
+                    Map.of("data", Map.of(mutation.group(1), Map.of("pullRequest", Map.of("isDraft", pull.draft)))));
         }
         if (request.json().path("variables").has("id")) {
             Instant edited = state.comment(Long.parseLong(

@@ -87,7 +87,7 @@ abstract class OnSeveralStacks extends OnForge {
         install(reads, true, settings -> {});
     }
 
-    private void install(boolean reads, boolean adopted, Consumer<HasMetadata> adjust) throws IOException {
+    void install(boolean reads, boolean adopted, Consumer<HasMetadata> adjust) throws IOException {
         String engine = EnginePods.engineDigest();
         shop(settings -> {
             if (settings instanceof InfrastructureStack stack) {
@@ -205,6 +205,10 @@ abstract class OnSeveralStacks extends OnForge {
 
     /** The agent names one stack, and does not know of the others. */
     void request(String changeName, ChangeSource source) throws Exception {
+        request(changeName, source, spec -> {});
+    }
+
+    void request(String changeName, ChangeSource source, Consumer<ChangeSpec> edit) throws Exception {
         name = changeName;
         InfrastructureChange change = new InfrastructureChange();
         change.getMetadata().setNamespace("agents");
@@ -215,6 +219,7 @@ abstract class OnSeveralStacks extends OnForge {
         change.getSpec().stacks = List.of("dns");
         change.getSpec().requester = Shop.AGENT;
         change.getSpec().source = source;
+        edit.accept(change.getSpec());
         shop.world.kube.client().resource(change).create();
         stacks.workUntil(
                 "the pull request",

@@ -74,6 +74,23 @@ class AgentRulesTest {
     }
 
     @Test
+    void an_agent_marks_its_own_draft_ready_and_no_other() {
+        InfrastructureChange own = readied("own-draft", Cast.AGENT, claude);
+        InfrastructureChange others = readied("others-draft", "mallory", cast.mallory());
+        Attempt.of(() -> claude.resource(own).dryRun().update()).mustPass();
+        Attempt.of(() -> claude.resource(others).dryRun().update()).mustBeDeniedBy("holdpoint-a1");
+    }
+
+    /** Stores a draft, and returns the update that marks it ready. */
+    private static InfrastructureChange readied(String name, String requester, KubernetesClient by) {
+        InfrastructureChange draft = ChangeObjects.of(name + "-" + System.nanoTime(), requester, "shop");
+        draft.getSpec().draft = true;
+        InfrastructureChange stored = by.resource(draft).create();
+        stored.getSpec().draft = false;
+        return stored;
+    }
+
+    @Test
     void an_agent_writes_no_status_and_deletes_no_change() {
         InfrastructureChange own = change("status", Cast.AGENT, claude);
         Attempt.of(() -> claude.resource(own).dryRun().delete()).mustBeDeniedBy("holdpoint-a1");

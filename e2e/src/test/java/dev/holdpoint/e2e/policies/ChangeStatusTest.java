@@ -90,6 +90,32 @@ class ChangeStatusTest {
     }
 
     @Test
+    void a_draft_gets_a_new_review_of_its_plan_and_is_approved_only_when_it_is_ready() {
+        change = ChangeObjects.of("draft-" + System.nanoTime(), Cast.AGENT, "shop");
+        change.getSpec().draft = true;
+        change = cast.claude().resource(change).create();
+        toPlanning();
+        walk(controller, s -> {
+            ChangeStates.awaiting(s);
+            s.plan.head = "c".repeat(40);
+            s.phase = Phase.Drafted;
+            s.draft = true;
+        });
+        by(controller, ChangeStates.phase(Phase.AwaitingApproval)).mustBreak("holdpoint/F2");
+        walk(controller, ChangeStates.phase(Phase.Planning));
+        by(controller, s -> s.plan.digest = "c".repeat(64)).mustBreak("holdpoint/F4");
+        walk(controller, ChangeStates::awaiting);
+        by(controller, s -> s.plan.head = "c".repeat(40)).mustBreak("holdpoint/F4");
+        by(attestor, ChangeStates::approved).mustBreak("holdpoint/F3");
+
+        change.getSpec().draft = false;
+        change = cast.claude().resource(change).update();
+        by(attestor, ChangeStates::approved).mustPass();
+        change.getSpec().draft = true;
+        Attempt.of(() -> cast.mallory().resource(change).dryRun().update()).mustBreak("holdpoint/F1");
+    }
+
+    @Test
     void nobody_else_writes_a_status() {
         by(cast.mallory(), ChangeStates.phase(Phase.Pending)).mustBeDeniedBy("holdpoint-f5");
         by(test.admin(), ChangeStates.phase(Phase.Pending)).mustBeDeniedBy("holdpoint-f5");

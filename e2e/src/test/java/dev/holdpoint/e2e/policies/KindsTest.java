@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(ClusterExtension.class)
 class KindsTest {
     @Test
-    void a_real_api_server_serves_all_nine_kinds(TestCluster test) {
+    void a_real_api_server_serves_all_kinds(TestCluster test) {
         assertThat(test.installer()
                         .getApiResources(Holdpoint.GROUP + "/" + Holdpoint.VERSION)
                         .getResources())
                 .filteredOn(kind -> !kind.getName().contains("/"))
-                .hasSize(9);
+                .hasSize(10);
     }
 
     /** What an agent gets back is all that it can mend its request by. */

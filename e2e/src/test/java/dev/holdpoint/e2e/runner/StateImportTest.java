@@ -9,15 +9,18 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.InventorySpec;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.PersonKey;
 import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.StackInventory;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.ledger.VerifyCommand;
+import dev.holdpoint.controller.housekeeping.InventoryPublisher;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.PlanReading;
@@ -28,6 +31,8 @@ import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.reconcile.Lister;
+import dev.holdpoint.reconcile.MemoryBudget;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.review.engine.PlanJson;
@@ -35,6 +40,7 @@ import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +100,7 @@ final class StateImportTest {
                 .toList();
         InfrastructureStack stack = world.shop.stack(2);
         stack.getSpec().requesters = List.of(Shop.AGENT, IMPORTER);
+        stack.getSpec().publishInventory = true;
         for (HasMetadata settings : List.of(roster, stack)) {
             world.git.append(world.shop.settings(settings, "ada", "ben"));
             settings.setMetadata(
@@ -147,7 +154,20 @@ final class StateImportTest {
         assertThat(world.git.atServer("log", "-1", "--format=%B", "main"))
                 .contains("Holdpoint-State-SHA256: " + Sha256.of(state).hex());
         assertLedgerVerifies();
+        assertInventoryIsPublished();
         assertNextPlanIsEmpty(order);
+    }
+
+    private void assertInventoryIsPublished() {
+        KubernetesClient client = world.kube.client();
+        new InventoryPublisher(client, Lister.uncached(client), world.ports(), new MemoryBudget()).publish();
+        InventorySpec inventory = client.resources(StackInventory.class)
+                .withName(Shop.STACK)
+                .require()
+                .getSpec();
+        assertThat(inventory.message).isNull();
+        assertThat(inventory.resources).hasSize(3);
+        assertThat(world.kube.readable()).doesNotContain(PASSWORD);
     }
 
     @Test

@@ -5,7 +5,7 @@ package dev.holdpoint.api;
  * stays readable; the API server evaluates them inside the write.
  */
 final class ChangeRules {
-    /** F1: the spec never changes, but for a withdrawal that is added once. */
+    /** F1: the spec never changes, except that a withdrawal is added once, and a draft is marked ready once. */
     static final String SPEC_IMMUTABLE = "self.spec.title == oldSelf.spec.title"
             + " && self.spec.reasoning == oldSelf.spec.reasoning"
             + " && self.spec.stacks == oldSelf.spec.stacks"
@@ -23,6 +23,8 @@ final class ChangeRules {
             + " && self.spec.requester == oldSelf.spec.requester"
             + " && has(self.spec.supersedes) == has(oldSelf.spec.supersedes)"
             + " && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes)"
+            + " && has(self.spec.draft) == has(oldSelf.spec.draft)"
+            + " && (!has(self.spec.draft) || !self.spec.draft || oldSelf.spec.draft)"
             + " && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal)"
             + " && self.spec.withdrawal == oldSelf.spec.withdrawal))";
 
@@ -39,8 +41,9 @@ final class ChangeRules {
             + " : self.status.phase == oldSelf.status.phase || self.status.phase in {"
             + "'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
             + "'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
-            + "'Planning': ['AwaitingApproval', 'Reviewed', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
+            + "'Planning': ['AwaitingApproval', 'Reviewed', 'Drafted', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
             + "'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
+            + "'Drafted': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
             + "'Reviewed': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
             + "'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
             + "'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
@@ -60,10 +63,11 @@ final class ChangeRules {
             + " && (!has(oldSelf.status.order) || has(self.status.order))"
             + " && (!has(oldSelf.status.outcome) || has(self.status.outcome)))";
 
-    /** F3: approved means: this plan, this head, this round, enough distinct people, none of them barred. */
+    /** F3: approved means: this plan, this head, this round, enough distinct people, none of them barred, and no draft. */
     static final String APPROVAL_FITS = "!has(self.status) || !has(self.status.phase)"
             + " || !(self.status.phase in ['Approved', 'Applying', 'Applied'])"
             + " || (has(self.status.plan) && has(self.status.approval)"
+            + " && !(has(self.spec.draft) && self.spec.draft)"
             + " && has(self.status.plan.digest) && has(self.status.plan.head) && has(self.status.plan.barred)"
             + " && has(self.status.approval.planDigest) && has(self.status.approval.head)"
             + " && has(self.status.approval.round) && has(self.status.approval.required)"
@@ -76,10 +80,12 @@ final class ChangeRules {
             + " && self.status.approval.approvers.all(a, self.status.approval.approvers.exists_one(b, b == a)"
             + " && !(a in self.status.plan.barred)))";
 
-    /** F4: within a round a plan never changes. */
+    /** F4: within a round a plan never changes. A draft that is marked ready gets a new review of the same plan. */
     static final String PLAN_FIXED = "!has(oldSelf.status) || !has(oldSelf.status.plan) || !has(self.status)"
             + " || !has(self.status.plan) || self.status.plan == oldSelf.status.plan"
-            + " || self.status.plan.round > oldSelf.status.plan.round";
+            + " || self.status.plan.round > oldSelf.status.plan.round"
+            + " || (has(self.spec.draft) && has(oldSelf.status.draft) && oldSelf.status.phase == 'Planning'"
+            + " && self.status.plan.round == oldSelf.status.plan.round && self.status.plan.digest == oldSelf.status.plan.digest)";
 
     /** F4: within a round an approval never changes. */
     static final String APPROVAL_FIXED = "!has(oldSelf.status) || !has(oldSelf.status.approval) || !has(self.status)"

@@ -9,7 +9,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** What an agent asks for. Immutable, but for a one-way withdrawal. */
+/** What an agent asks for. Immutable, except that it can be withdrawn, and a draft marked ready. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = ChangeRules.ASKS_FOR_WORK,
@@ -75,6 +75,15 @@ public final class ChangeSpec {
 
     @JsonPropertyDescription("Set this to withdraw the change. It cannot be unset.")
     public Withdrawal withdrawal;
+
+    @JsonPropertyDescription(
+            "True plans the change without calling reviewers, and nobody can approve it. Set it to false to mark it ready. It cannot be set to true later.")
+    public Boolean draft;
+
+    /** Whether the change is a draft that is not marked ready. */
+    public boolean stillDraft() {
+        return Boolean.TRUE.equals(draft);
+    }
 
     /** The requester, or for a change that the operator split from an agent's change, that agent. */
     public String askedBy() {

@@ -11,6 +11,8 @@ import java.util.List;
 /** What became of a change. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class ChangeStatus {
+    public static final int LONGEST_DIFF = 65_536;
+
     @JsonPropertyDescription("The generation that this status describes.")
     public Long observedGeneration;
 
@@ -31,6 +33,9 @@ public final class ChangeStatus {
 
     @JsonPropertyDescription("True if the stack only observes, so that this round's review is advice.")
     public Boolean observed;
+
+    @JsonPropertyDescription("True if this round's plan or refusal was reported for a draft.")
+    public Boolean draft;
 
     @Size(max = 64)
     @JsonPropertyDescription("Planned effects, as +create ~update -delete.")
@@ -81,6 +86,10 @@ public final class ChangeStatus {
 
     @JsonPropertyDescription("The plan of the current round.")
     public PlanStatus plan;
+
+    @Size(max = LONGEST_DIFF)
+    @JsonPropertyDescription("The plan's diff, redacted as in the review. Removed when the change has ended.")
+    public String diff;
 
     @JsonPropertyDescription("Why there is a new round, and how its plan differs from the one before.")
     public PreviousRound previousRound;

@@ -31,5 +31,7 @@ public enum Phase {
     /** The stack only observes, and the review is published as advice. No approval can follow. */
     Reviewed,
     /** The team merged the edits of a stack that only observes; an end. */
-    Merged
+    Merged,
+    /** A draft has its plan. Nobody can approve it until it is marked ready. */
+    Drafted
 }

@@ -54,6 +54,9 @@ public final class PullRequestStatus {
     @JsonPropertyDescription("True if Holdpoint could not push to the source pull request, and opened its own instead.")
     public Boolean linked;
 
+    @JsonPropertyDescription("True while Holdpoint has marked its own pull request as a draft.")
+    public Boolean draft;
+
     @Size(max = 40)
     @JsonPropertyDescription("The last change commit that a comment allowed to be planned.")
     public String allowedCommit;

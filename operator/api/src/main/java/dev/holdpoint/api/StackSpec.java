@@ -195,6 +195,13 @@ public final class StackSpec {
             "Makes the stack only plan, against the state in this backend. Reviews are advice, and nothing is approved, applied or merged.")
     public ObserveSpec observe;
 
+    @JsonPropertyDescription("Allows drafts: changes that are planned without calling reviewers.")
+    public DraftsSpec drafts;
+
+    @JsonPropertyDescription(
+            "Publishes the stack's resources and the names of its outputs, redacted, in a StackInventory that all agents can read.")
+    public Boolean publishInventory;
+
     /** Whether the stack only plans. */
     public boolean observes() {
         return observe != null;

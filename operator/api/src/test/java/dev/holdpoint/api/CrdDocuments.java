@@ -29,7 +29,8 @@ final class CrdDocuments {
             DeletionGuard.class,
             StackState.class,
             InfrastructurePlan.class,
-            BreakGlass.class);
+            BreakGlass.class,
+            StackInventory.class);
 
     private static final ObjectMapper YAML = new ObjectMapper(YAMLFactory.builder()
             .disable(YAMLGenerator.Feature.SPLIT_LINES)

@@ -40,7 +40,7 @@ class CrdsTest {
                 committed.put(file.getFileName().toString(), Files.readString(file));
             }
         }
-        assertThat(committed).isEqualTo(generated).hasSize(9);
+        assertThat(committed).isEqualTo(generated).hasSize(10);
     }
 
     @Test

@@ -45,7 +45,7 @@ final class AttestObserver {
             reviews.forget(change);
         }
         return switch (stage) {
-            case NEW, PENDING, OPEN, PLANNING, REVIEWED -> early(change, stage);
+            case NEW, PENDING, OPEN, PLANNING, REVIEWED, DRAFTED -> early(change, stage);
             case REFUSED,
                     REJECTED,
                     AWAITING_APPROVAL,

@@ -204,7 +204,7 @@ final class AttestRole implements Role {
             case APPROVED, APPLYING -> RequeueIntervals.RUNNING;
             case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
                 isOver(all) ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
-            case NEW, PENDING, OPEN, PLANNING, REFUSED, REVIEWED -> RequeueIntervals.IDLE;
+            case NEW, PENDING, OPEN, PLANNING, REFUSED, REVIEWED, DRAFTED -> RequeueIntervals.IDLE;
         };
     }
 

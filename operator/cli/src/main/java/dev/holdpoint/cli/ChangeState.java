@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
 import java.util.HashSet;
@@ -27,8 +28,16 @@ public final class ChangeState {
     public static boolean isOpen(InfrastructureChange change) {
         return change.getSpec().withdrawal == null
                 && switch (phase(change)) {
-                    case Pending, Open, Planning, AwaitingApproval, Approved, Applying, Applied, Reviewed, Merged ->
-                        true;
+                    case Pending,
+                            Open,
+                            Planning,
+                            AwaitingApproval,
+                            Approved,
+                            Applying,
+                            Applied,
+                            Reviewed,
+                            Drafted,
+                            Merged -> true;
                     case Refused, Rejected, Failed, Withdrawn, Superseded, Expired -> false;
                 };
     }
@@ -39,6 +48,34 @@ public final class ChangeState {
 
     public static boolean isBeforeReview(Phase phase) {
         return List.of(Phase.Pending, Phase.Open, Phase.Planning).contains(phase);
+    }
+
+    /** Whether the status shows a draft with its plan, or with those of all its stacks. */
+    public static boolean isDrafted(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        return phase(change) == Phase.Drafted
+                || (hasDraftedMember(change) && status.findings == null && "requester".equals(status.nextActor));
+    }
+
+    /** Whether a draft is marked ready, and its status does not show that yet. */
+    public static boolean isBecomingReady(InfrastructureChange change) {
+        return !change.getSpec().stillDraft()
+                && change.getStatus() != null
+                && (Boolean.TRUE.equals(change.getStatus().draft) || hasDraftedMember(change))
+                && !"platform".equals(change.getStatus().nextActor);
+    }
+
+    private static boolean hasDraftedMember(InfrastructureChange change) {
+        return phase(change) == Phase.Planning
+                && change.getStatus().members != null
+                && change.getStatus().members.stream().anyMatch(member -> member.phase == Phase.Drafted);
+    }
+
+    /** The command that hands a planned draft to reviewers; null for any other change. */
+    public static String readyCommand(InfrastructureChange change) {
+        return change.getSpec().stillDraft() && change.getSpec().source.pullRequest == null && isDrafted(change)
+                ? CommandText.ready(ChangeName.of(change).toString())
+                : null;
     }
 
     public static boolean needsAdministrator(InfrastructureChange change) {

@@ -1,7 +1,6 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.api.BranchStatus;
-import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
@@ -30,6 +29,7 @@ import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.reconcile.edits.DraftChecks;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.round.RoundReader;
@@ -125,7 +125,9 @@ final class ControllerObserver {
                 stage, new SettingsStanding.InForce(context.settings().digest().hex()));
         facts.context = Optional.of(context);
         int round = facts.round(context.change());
-        ChangeBranch.Found branch = uploads.checked(context, branches.of(context));
+        ChangeBranch.Found branch = DraftChecks.objection(context, changes)
+                .map(it -> ChangeBranch.Found.only(new SourceStatus.Refused(List.of(it))))
+                .orElseGet(() -> uploads.checked(context, branches.of(context)));
         facts.source = branch.source();
         if (stage == FlowPhase.REFUSED
                 && branch.source() instanceof SourceStatus.Refused refused
@@ -164,7 +166,7 @@ final class ControllerObserver {
             facts.previewed = previewCommit.isPresent()
                     && previewCommit.equals(branch.standing().map(ChangeBranch.Standing::head));
             if (previewCommit
-                    .filter(commit -> reportsAnother(context.change().getStatus(), commit))
+                    .filter(commit -> reportsAnother(context.change(), commit))
                     .isPresent()) {
                 facts.basis = Basis.changed("the review has changed since it was shown");
             }
@@ -211,8 +213,8 @@ final class ControllerObserver {
     }
 
     /** The API server lets nobody replace the plan in the status within a round. */
-    private static boolean reportsAnother(ChangeStatus status, String previewCommit) {
-        return status.plan != null && status.plan.round.equals(status.round) && !previewCommit.equals(status.plan.head);
+    private static boolean reportsAnother(InfrastructureChange change, String previewCommit) {
+        return SnapshotBuilder.isReported(change) && !previewCommit.equals(change.getStatus().plan.head);
     }
 
     /** A plan, or an error of the engine, shows that the stack was allowed to run the edits. */

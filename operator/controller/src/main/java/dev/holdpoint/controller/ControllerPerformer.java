@@ -107,14 +107,8 @@ final class ControllerPerformer {
                     PlanReport.write(s, seen);
                 });
             }
-            case Step.MarkReviewed mark -> {
-                expectAnother(seen, false);
-                yield Outcome.status(s -> {
-                    s.phase = Phase.Reviewed;
-                    PlanReport.write(s, seen);
-                    s.approvals = null;
-                });
-            }
+            case Step.MarkReviewed mark -> withoutApprovals(Phase.Reviewed, seen);
+            case Step.MarkDrafted mark -> withoutApprovals(Phase.Drafted, seen);
             case Step.Refuse refuse -> {
                 expectAnother(seen, true);
                 yield Outcome.status(s -> {
@@ -141,6 +135,15 @@ final class ControllerPerformer {
             case Step.AwaitGroup wait -> Outcome.DONE;
             case Step.Wait wait -> Outcome.DONE;
         };
+    }
+
+    private Outcome withoutApprovals(Phase phase, ControllerObservation seen) {
+        expectAnother(seen, phase == Phase.Drafted);
+        return Outcome.status(s -> {
+            s.phase = phase;
+            PlanReport.write(s, seen);
+            s.approvals = null;
+        });
     }
 
     private Outcome end(Step.End end, ChangeSplitter.Observation split) {
@@ -175,10 +178,10 @@ final class ControllerPerformer {
     }
 
     /** Only after a plan, which says that runs can work with these settings; they may have moved since. */
-    private void expectAnother(ControllerObservation seen, boolean refused) {
+    private void expectAnother(ControllerObservation seen, boolean soon) {
         if (seen.plan().isPresent()) {
             try {
-                next.like(List.of(order(RunKind.PLAN, 1, seen), order(RunKind.RENDER, 1, seen)), refused);
+                next.like(List.of(order(RunKind.PLAN, 1, seen), order(RunKind.RENDER, 1, seen)), soon);
             } catch (Stalled e) {
                 LOG.info("no warm run is started for the next round: {}", e.getMessage());
             }
@@ -234,13 +237,15 @@ final class ControllerPerformer {
     }
 
     private Outcome beginPlanning(Step.BeginPlanning begin, ControllerObservation seen) {
-        if (seen.snapshot().stage() != FlowPhase.OPEN) {
-            // Before the first round nothing was ever started, and whoever just asked waits for the two lists.
+        if (begin.round() > seen.snapshot().round()) {
+            // Only an earlier round has runs to remove, and listing them takes time.
             runs.discard(context(seen).uid());
         }
         return Outcome.status(s -> {
             s.phase = Phase.Planning;
+            s.draft = begin.round() == seen.snapshot().round() ? s.draft : null;
             s.round = begin.round();
+            s.diff = null;
             s.findings = null;
             // The votes of the round before are the attestor's to take away; it does when it counts this one's.
             s.approvals = null;

@@ -7,6 +7,7 @@ import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.Flow;
 import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.FlowPhase;
@@ -116,6 +117,7 @@ final class ControllerRole implements Role {
             previousRound(status, change, decision);
             timings(status, seen, decision.step(), outcome);
             if (isOver(seen.snapshot())) {
+                status.diff = null;
                 ChangeConditions.recorded(status, change.getMetadata().getGeneration(), clock.instant());
             }
             outcome.edit().ifPresent(edit -> edit.accept(status));
@@ -144,7 +146,9 @@ final class ControllerRole implements Role {
     private void previousRound(ChangeStatus status, InfrastructureChange change, FlowDecision<Step> decision) {
         if (decision.step() instanceof Step.Accept) {
             successions.predecessor(change).ifPresent(older -> PreviousRounds.supersedes(status, older));
-        } else if (decision.step() instanceof Step.BeginPlanning(var round) && round > status.round) {
+        } else if (decision.step() instanceof Step.BeginPlanning(var round)
+                && round > status.round
+                && SnapshotBuilder.draft(change) == DraftState.NONE) {
             PreviousRounds.roundEnds(status, decision.because());
         }
     }
@@ -210,7 +214,7 @@ final class ControllerRole implements Role {
                         ? RequeueIntervals.IDLE
                         : seen.cleaned() ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
             case NEW, PENDING, OPEN -> RequeueIntervals.QUEUED;
-            case REFUSED, AWAITING_APPROVAL, REJECTED, REVIEWED -> RequeueIntervals.IDLE;
+            case REFUSED, AWAITING_APPROVAL, REJECTED, REVIEWED, DRAFTED -> RequeueIntervals.IDLE;
         };
     }
 

@@ -28,6 +28,7 @@ import dev.holdpoint.reconcile.state.StateRestores;
 import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.StackEngine;
+import dev.holdpoint.review.scan.StaticScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -245,8 +246,24 @@ final class ControllerRunApi implements RunApi {
         if (ChangeOperation.of(change).storesState()) {
             states.add(ports.stateStore().uploaded(change.getSpec().stacks.getFirst(), change.getSpec().source.state));
         }
-        parts.reports().note(pod, driver.redacted(delivery, states, secrets.get(pod.job())));
+        Delivery redacted = driver.redacted(delivery, states, secrets.get(pod.job()));
+        parts.reports()
+                .note(
+                        pod,
+                        change.getSpec().stillDraft() && mayHaveNewReads(pod)
+                                ? DraftErrors.withheld(redacted)
+                                : redacted);
         return Receipt.STORED;
+    }
+
+    private boolean mayHaveNewReads(RunPod pod) {
+        return given.get(pod.job())
+                .map(from -> !StaticScan.newReads(
+                                from.standing().baseTree(),
+                                from.standing().tree(),
+                                from.context().settings().stack().getSpec())
+                        .isEmpty())
+                .orElse(true);
     }
 
     private Receipt keep(RunPod pod, Delivery.Rendered rendered) {

@@ -2,6 +2,7 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.controller.drift.DriftDetector;
+import dev.holdpoint.controller.housekeeping.InventoryPublisher;
 import dev.holdpoint.controller.housekeeping.OutputPublisher;
 import dev.holdpoint.controller.housekeeping.StaleRefCollector;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
@@ -150,6 +151,10 @@ public final class ControllerWiring {
                 new Housekeeping.Task("next-runs", next::tend),
                 new Housekeeping.Task("pull-requests", () -> takeInPullRequests(Thread::startVirtualThread)),
                 new Housekeeping.Task("outputs", new OutputPublisher(parts.lister(), parts.ports())::publish),
+                new Housekeeping.Task(
+                        "inventories",
+                        new InventoryPublisher(parts.client(), parts.lister(), parts.ports(), rounds.memoryBudget())
+                                ::publishSoon),
                 new Housekeeping.Task("drift", drift::stepSoon),
                 // Last: nobody waits for it, and a Git server may be slow.
                 new Housekeeping.Task("left-refs", left::remove));

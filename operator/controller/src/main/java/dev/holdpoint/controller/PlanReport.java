@@ -11,6 +11,7 @@ import dev.holdpoint.api.RefreshMode;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
@@ -23,6 +24,7 @@ import dev.holdpoint.review.derive.Lift;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
+import dev.holdpoint.review.text.DiffBlocks;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -81,14 +83,23 @@ final class PlanReport {
         plan.counts = counts(template.actions());
         plan.publishedAt = RoundDerivation.publishedAt(sources).toString();
         plan.expires = template.expires().toString();
-        if (status.plan == null || !plan.round.equals(status.plan.round)) {
+        if (!seen.snapshot().reported() && seen.snapshot().draft() != DraftState.DRAFT) {
             PreviousRounds.compare(status, seen.context().orElseThrow(), preview);
         }
         status.plan = plan;
+        status.draft = draft(seen);
+        String diff = DiffBlocks.ofReview(
+                        preview.derived().review(), preview.derived().attachments())
+                .within(ChangeStatus.LONGEST_DIFF);
+        status.diff = diff.isEmpty() ? null : diff;
         status.tier = plan.tier;
         status.summary = summary(sources.change(), template.actions());
         status.approvals = "0/" + plan.required;
         status.findings = findings(preview.derived().verdict().findings());
+    }
+
+    private static Boolean draft(ControllerObservation seen) {
+        return seen.snapshot().draft() == DraftState.DRAFT ? true : null;
     }
 
     private static LiftStatus lift(LiftRequests.Request request) {
@@ -111,6 +122,7 @@ final class PlanReport {
             status.approvals = null;
             return;
         }
+        status.draft = draft(seen);
         status.findings =
                 reasons.stream().limit(MAX_FINDINGS).map(PlanReport::finding).toList();
     }

@@ -5,6 +5,7 @@ import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PreviousRound;
 import dev.holdpoint.api.TierName;
+import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -38,9 +39,11 @@ final class PreviousRounds {
         if (before == null || before.round == null) {
             return;
         }
+        // Reviewers have not read a draft, so they compare with the round before it.
+        boolean draft = SnapshotBuilder.draft(older) != DraftState.NONE;
         PreviousRound previous =
-                isReviewed(before) || before.previousRound == null ? latest(before) : before.previousRound;
-        if (previous.head != null || previous.findings != null) {
+                !draft && (isReviewed(before) || before.previousRound == null) ? latest(before) : before.previousRound;
+        if (previous != null && (previous.head != null || previous.findings != null)) {
             previous.change = Objects.requireNonNullElse(
                     previous.change, older.getMetadata().getName());
             previous.reason = "this change supersedes " + older.getMetadata().getName();

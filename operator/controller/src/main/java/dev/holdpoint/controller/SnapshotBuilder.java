@@ -1,6 +1,7 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
@@ -9,6 +10,7 @@ import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.ImportStatus;
@@ -73,11 +75,21 @@ final class SnapshotBuilder {
     /** The round's own end; what never came to a plan does not lie about for ever either. */
     private Optional<Instant> expires(InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
+        if (change.getSpec().stillDraft() && context.isPresent()) {
+            int hours = context.map(it -> it.settings().stack().getSpec().drafts)
+                    .map(it -> it.hours)
+                    .orElse(DraftsSpec.USUAL_HOURS);
+            return Optional.of(
+                    Instant.parse(change.getMetadata().getCreationTimestamp()).plus(Duration.ofHours(hours)));
+        }
         if (status == null || (status.plan != null && stage == FlowPhase.PLANNING)) {
             return Optional.empty();
         }
-        // Advice has no approvals that could expire.
-        return status.plan == null || status.plan.expires == null || Boolean.TRUE.equals(status.observed)
+        // Advice and drafts have no approvals that could expire.
+        return status.plan == null
+                        || status.plan.expires == null
+                        || Boolean.TRUE.equals(status.observed)
+                        || draft(change) != DraftState.NONE
                 ? Optional.of(Instant.parse(change.getMetadata().getCreationTimestamp())
                         .plus(UNPLANNED))
                 : Optional.of(Instant.parse(status.plan.expires));
@@ -118,7 +130,7 @@ final class SnapshotBuilder {
                 rendersBefore,
                 judgement,
                 previewed,
-                status != null && status.plan != null && status.plan.round.equals(status.round),
+                isReported(change),
                 lane,
                 stateImport,
                 apply,
@@ -134,7 +146,26 @@ final class SnapshotBuilder {
                 new LazyFact<>(() -> gate.get().filter(CapabilityGate::isClosed).map(CapabilityGate::waiting)),
                 unplannedMembers,
                 turn,
-                mode(status));
+                mode(status),
+                draft(change));
+    }
+
+    /** Whether the status has this round's plan, with the review that the change needs now. */
+    static boolean isReported(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        return status != null
+                && status.plan != null
+                && status.plan.round.equals(status.round)
+                && draft(change) != DraftState.MARKED_READY;
+    }
+
+    static DraftState draft(InfrastructureChange change) {
+        if (change.getSpec().stillDraft()) {
+            return DraftState.DRAFT;
+        }
+        return change.getStatus() != null && Boolean.TRUE.equals(change.getStatus().draft)
+                ? DraftState.MARKED_READY
+                : DraftState.NONE;
     }
 
     /** Without settings, a change can only wait or end. */

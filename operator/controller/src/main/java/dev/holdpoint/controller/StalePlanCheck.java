@@ -1,6 +1,7 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
@@ -9,6 +10,7 @@ import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.round.RoundReader;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -20,10 +22,15 @@ record StalePlanCheck(RoundReader rounds) {
             ChangeBranch.Found branch,
             Optional<InfrastructurePlan> plan,
             Instant now) {
-        boolean planned =
-                stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.APPROVED || stage == FlowPhase.REJECTED;
+        boolean planned = stage == FlowPhase.AWAITING_APPROVAL
+                || stage == FlowPhase.APPROVED
+                || stage == FlowPhase.REJECTED
+                || stage == FlowPhase.DRAFTED;
         if (plan.isEmpty()) {
             return planned ? Basis.changed("the plan of this round is gone") : Basis.STANDS;
+        }
+        if (stage == FlowPhase.DRAFTED && isHalfOver(context.change().getStatus().plan, now)) {
+            return Basis.changed("the draft's plan would leave reviewers less than half of their time");
         }
         if (stage == FlowPhase.APPROVED && keptRoundHasExpired(context, now)) {
             return Basis.changed("an approval that was kept from an earlier round has expired");
@@ -43,6 +50,10 @@ record StalePlanCheck(RoundReader rounds) {
             return context.settings().observes() ? basis : rounds.upstreams(context, plan.get());
         }
         return basis;
+    }
+
+    private static boolean isHalfOver(PlanStatus plan, Instant now) {
+        return now.plus(Duration.between(Instant.parse(plan.publishedAt), now)).isAfter(Instant.parse(plan.expires));
     }
 
     /** An order may wait in the queue until its auto-approval rule expires; the apply pod could then only refuse it. */

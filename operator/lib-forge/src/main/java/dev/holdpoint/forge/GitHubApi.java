@@ -133,8 +133,13 @@ final class GitHubApi {
         Map<String, Object> all = new HashMap<>(variables);
         all.put("owner", address.owner());
         all.put("name", address.name());
+        return graphQl(query, all);
+    }
+
+    /** Runs a query or a mutation. Empty if it is forbidden. */
+    Optional<JsonNode> graphQl(String query, Map<String, ?> variables) {
         RestClient.Response response =
-                signedIn(() -> graphQl.send("POST", "/graphql", Map.of("query", query, "variables", all), 403));
+                signedIn(() -> graphQl.send("POST", "/graphql", Map.of("query", query, "variables", variables), 403));
         JsonNode errors = response.body().path("errors");
         if (!response.ok()
                 || Set.of("FORBIDDEN", "INSUFFICIENT_SCOPES")

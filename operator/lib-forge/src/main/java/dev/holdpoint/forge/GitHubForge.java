@@ -9,6 +9,7 @@ import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.ForgeIssues;
 import dev.holdpoint.ports.Lagging;
+import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.time.Clock;
 import java.time.Duration;
@@ -74,7 +75,7 @@ public final class GitHubForge implements Forge {
     }
 
     @Override
-    public PullRequest open(String head, String base, String title, String body) {
+    public PullRequest open(String head, String base, String title, String body, boolean draft) {
         long own = api.self();
         RestClient.Response created = api.write(
                 "POST",
@@ -84,6 +85,8 @@ public final class GitHubForge implements Forge {
                         head,
                         "base",
                         base,
+                        "draft",
+                        draft,
                         "title",
                         Excerpt.marked(title, TITLE_LIMIT),
                         "body",
@@ -153,6 +156,23 @@ public final class GitHubForge implements Forge {
             throw new Lagging("waiting for GitHub to detect the merge");
         }
         return Optional.of("GitHub did not detect the merge, so this pull request shows as closed.");
+    }
+
+    @Override
+    public void setDraft(long number, boolean draft) {
+        JsonNode pull = api.get(repo + "/pulls/" + number).body();
+        if (pull.path("draft").asBoolean() != draft) {
+            // The REST API cannot change this.
+            String mutation =
+                    "mutation($id: ID!) { " + (draft ? "convertPullRequestToDraft" : "markPullRequestReadyForReview")
+                            + "(input: {pullRequestId: $id}) { pullRequest { isDraft } } }";
+            if (api.graphQl(mutation, Map.of("id", JsonFields.text(pull, "/node_id")))
+                    .isEmpty()) {
+                throw new Stalled("GitHub does not let the operator mark pull request " + number
+                        + (draft ? " as a draft" : " as ready for review")
+                        + "; do that by hand, or give its account write access to contents and pull requests");
+            }
+        }
     }
 
     @Override

@@ -68,12 +68,20 @@ public final class GitLabForge implements Forge {
     }
 
     @Override
-    public PullRequest open(String head, String base, String title, String body) {
+    public PullRequest open(String head, String base, String title, String body, boolean draft) {
         String description = description(body);
         RestClient.Response created = api.send(
                 "POST",
                 project.path() + "/merge_requests",
-                Map.of("source_branch", head, "target_branch", base, "title", title, "description", description),
+                Map.of(
+                        "source_branch",
+                        head,
+                        "target_branch",
+                        base,
+                        "title",
+                        (draft ? "Draft: " : "") + title,
+                        "description",
+                        description),
                 409);
         if (created.ok()) {
             return GitLabJson.pullRequest(created.body(), project);
@@ -260,6 +268,17 @@ public final class GitLabForge implements Forge {
     @Override
     public Set<Push> pushes(PullRequest pull) {
         return pushes.of(pull.number());
+    }
+
+    @Override
+    public void setDraft(long number, boolean draft) {
+        String path = project.mergeRequest(number);
+        JsonNode request = api.get(path).body();
+        if (GitLabJson.flag(request, "/draft") != draft) {
+            String title =
+                    request.path("title").asText().replaceFirst("(?i)^((draft:|\\[draft]|\\(draft\\))\\s*)+", "");
+            api.send("PUT", path, Map.of("title", Excerpt.marked((draft ? "Draft: " : "") + title, TITLE_LIMIT)));
+        }
     }
 
     @Override

@@ -92,10 +92,13 @@ public final class GiteaForge implements Forge {
     }
 
     @Override
-    public PullRequest open(String head, String base, String title, String body) {
+    public PullRequest open(String head, String base, String title, String body, boolean draft) {
         long own = self();
         RestClient.Response created = api.send(
-                "POST", repo + "/pulls", Map.of("head", head, "base", base, "title", title, "body", body), 409);
+                "POST",
+                repo + "/pulls",
+                Map.of("head", head, "base", base, "title", (draft ? "WIP: " : "") + title, "body", body),
+                409);
         if (created.ok()) {
             return GiteaJson.pullRequest(created.body(), own);
         }
@@ -129,6 +132,16 @@ public final class GiteaForge implements Forge {
     @Override
     public String headRef(long number) {
         return "refs/pull/" + number + "/head";
+    }
+
+    @Override
+    public void setDraft(long number, boolean draft) {
+        String path = repo + "/pulls/" + number;
+        String title = api.get(path).body().path("title").asText();
+        String wanted = (draft ? "WIP: " : "") + title.replaceFirst("(?i)^((wip:|\\[wip])\\s*)+", "");
+        if (!wanted.equals(title)) {
+            api.send("PATCH", path, Map.of("title", wanted));
+        }
     }
 
     @Override

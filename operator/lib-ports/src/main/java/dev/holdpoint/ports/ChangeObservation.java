@@ -55,8 +55,16 @@ public record ChangeObservation(
     public boolean hasEnded() {
         return phase.filter(it -> switch (it) {
                     case Applied, Failed, Withdrawn, Superseded, Expired, Merged -> true;
-                    case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying, Reviewed ->
-                        false;
+                    case Pending,
+                            Open,
+                            Planning,
+                            Refused,
+                            AwaitingApproval,
+                            Approved,
+                            Rejected,
+                            Applying,
+                            Reviewed,
+                            Drafted -> false;
                 })
                 .isPresent();
     }

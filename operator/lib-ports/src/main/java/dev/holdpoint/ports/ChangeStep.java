@@ -62,7 +62,7 @@ public enum ChangeStep {
             BEGIN.ended(after, now);
         } else if (after.phase != null && after.phase != before.phase) {
             Optional<ChangeStep> step = switch (after.phase) {
-                case AwaitingApproval, Reviewed -> Optional.of(PUBLISH);
+                case AwaitingApproval, Reviewed, Drafted -> Optional.of(PUBLISH);
                 case Refused -> REVIEW.end(after).map(any -> PUBLISH);
                 case Approved -> Optional.of(APPROVE);
                 case Applying -> Optional.of(VERIFY);

@@ -31,7 +31,15 @@ public interface Forge {
     String fileUrl(String commit, String path);
 
     /** Opens a pull request, or returns the open one that the two branches already have. */
-    PullRequest open(String head, String base, String title, String body);
+    PullRequest open(String head, String base, String title, String body, boolean draft);
+
+    /** Opens one that is ready for review. */
+    default PullRequest open(String head, String base, String title, String body) {
+        return open(head, base, title, body, false);
+    }
+
+    /** Marks a pull request as a draft, or as ready for review. */
+    void setDraft(long number, boolean draft);
 
     /** Empty if the pull request was deleted. */
     Optional<PullRequest> get(long number);

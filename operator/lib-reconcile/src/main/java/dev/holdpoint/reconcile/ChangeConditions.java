@@ -24,7 +24,7 @@ public final class ChangeConditions {
     private static Row row(Phase phase) {
         return switch (phase) {
             case Pending, Open, Planning, Approved, Applying -> new Row("False", "True", "False");
-            case AwaitingApproval, Reviewed -> new Row("False", "False", "False");
+            case AwaitingApproval, Reviewed, Drafted -> new Row("False", "False", "False");
             case Refused, Rejected -> new Row("False", "False", "True");
             case Applied -> new Row("True", "False", "False");
             case Failed -> new Row("False", "False", "True");

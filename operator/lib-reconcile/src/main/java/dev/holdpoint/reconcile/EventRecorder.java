@@ -72,6 +72,7 @@ public final class EventRecorder {
                     Superseded,
                     Expired,
                     Reviewed,
+                    Drafted,
                     Merged -> false;
         };
     }

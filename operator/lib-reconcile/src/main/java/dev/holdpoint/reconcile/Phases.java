@@ -30,6 +30,7 @@ public final class Phases {
             case Withdrawn -> FlowPhase.WITHDRAWN;
             case Superseded -> FlowPhase.SUPERSEDED;
             case Expired -> FlowPhase.EXPIRED;
+            case Drafted -> FlowPhase.DRAFTED;
             case Reviewed -> FlowPhase.REVIEWED;
             case Merged -> FlowPhase.MERGED;
         };
@@ -52,6 +53,7 @@ public final class Phases {
             case WITHDRAWN -> Phase.Withdrawn;
             case SUPERSEDED -> Phase.Superseded;
             case EXPIRED -> Phase.Expired;
+            case DRAFTED -> Phase.Drafted;
             case REVIEWED -> Phase.Reviewed;
             case MERGED -> Phase.Merged;
         };

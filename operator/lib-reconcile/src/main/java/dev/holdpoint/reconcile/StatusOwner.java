@@ -24,6 +24,7 @@ public enum StatusOwner {
                     SUPERSEDED,
                     EXPIRED,
                     REVIEWED,
+                    DRAFTED,
                     MERGED -> CONTROLLER;
         };
     }

@@ -14,6 +14,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanSpec;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
 import dev.holdpoint.api.StackStateStatus;
@@ -328,8 +329,13 @@ public final class ShopWorld implements AutoCloseable {
 
     /** Puts a second version of the stack in force, which publishes its plans as JSON. */
     public void publishPlanJson() {
+        signStack(spec -> spec.publishPlanJson = true);
+    }
+
+    /** Puts a second version of the stack in force. */
+    public void signStack(Consumer<StackSpec> edit) {
         InfrastructureStack stack = shop.stack(2);
-        stack.getSpec().publishPlanJson = true;
+        edit.accept(stack.getSpec());
         git.append(shop.settings(stack, "ada", "ben"));
         stack.setMetadata(kube.client().resource(stack).require().getMetadata());
         kube.client().resource(stack).update();

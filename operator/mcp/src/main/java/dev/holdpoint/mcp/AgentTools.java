@@ -2,6 +2,7 @@ package dev.holdpoint.mcp;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
@@ -9,7 +10,9 @@ import dev.holdpoint.cli.check.PlanCheck;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.cli.follow.ChangeFollower;
 import dev.holdpoint.cli.follow.ChangeReport;
+import dev.holdpoint.cli.follow.ChangeStanding;
 import dev.holdpoint.cli.follow.RedactedLog;
+import dev.holdpoint.cli.follow.ResourceListing;
 import dev.holdpoint.cli.propose.ProposalRequest;
 import dev.holdpoint.cli.propose.Proposer;
 import dev.holdpoint.mcp.ToolResults.ChangeResult;
@@ -17,6 +20,7 @@ import dev.holdpoint.ports.Unavailable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,6 +33,8 @@ import java.util.function.Function;
  */
 record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
     private static final int USUAL_WAIT = 30;
+    private static final int MOST_RESOURCES = 200;
+    private static final int MOST_CHANGES = 30;
 
     /** Most clients give up on a call after 60 seconds. */
     private static final int LONGEST_WAIT = 45;
@@ -42,8 +48,29 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
                         orEmpty(stack.getSpec().sharedPaths),
                         Objects.toString(stack.getSpec().stage, null),
                         orEmpty(stack.getSpec().requesters),
-                        stack.getSpec().observes()))
+                        stack.getSpec().observes(),
+                        stack.getSpec().drafts != null))
                 .toList()));
+    }
+
+    ResourceListing resources(ToolArguments.ResourcesArguments asked) {
+        return connected(changes -> changes.resources(asked.stack(), asked.filter(), MOST_RESOURCES));
+    }
+
+    ToolResults.OwnChanges changes() {
+        return connected(changes -> {
+            String user = changes.user();
+            List<ChangeReport> own = changes.list().stream()
+                    .filter(it -> user.equals(it.requester()))
+                    .sorted(Comparator.comparing(ChangeReport::hasEnded))
+                    .toList();
+            return new ToolResults.OwnChanges(
+                    own.stream()
+                            .limit(MOST_CHANGES)
+                            .map(ToolResults.ListedChange::of)
+                            .toList(),
+                    own.size());
+        });
     }
 
     ToolResults.CheckedPlan check(ToolArguments.CheckArguments asked) {
@@ -67,7 +94,8 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
                 asked.reapply() || asked.refreshOnly(),
                 null,
                 true,
-                true);
+                true,
+                asked.draft());
         return connected(changes -> {
             List<String> notes = new ArrayList<>();
             return planned(
@@ -88,7 +116,8 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
                 false,
                 null,
                 true,
-                true);
+                true,
+                asked.draft());
         return connected(changes -> {
             InfrastructureChange earlier = changes.read(asked.change());
             List<String> notes = new ArrayList<>();
@@ -101,15 +130,40 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
         ChangeReport report = ChangeReport.of(opened.change());
         try {
             report = changes.await(report.change(), ChangeFollower.Until.planned, left(end));
+            return withDiff(changes, report.change(), notes);
         } catch (Unavailable e) {
             // An error would make the agent propose the same edits twice.
             notes.add("The change is open, but its status may be out of date: " + e.getMessage());
+            return ChangeResult.of(report, notes);
         }
-        return ChangeResult.of(report, notes);
     }
 
-    ChangeResult status(ToolArguments.StatusArguments asked) {
-        return connected(changes -> ChangeResult.of(ChangeReport.of(changes.read(asked.change())), List.of()));
+    private static ChangeResult withDiff(ChangeFollower changes, String name, List<String> notes) {
+        InfrastructureChange change = changes.read(name);
+        return ChangeResult.of(change, changes.diffs().of(change), notes);
+    }
+
+    ChangeResult ready(ToolArguments.ReadyArguments asked) {
+        long end = deadline(asked.waitSeconds());
+        return connected(changes -> {
+            InfrastructureChange draft = changes.read(asked.change());
+            changes.markReady(draft);
+            ChangeReport report =
+                    changes.await(ChangeName.of(draft).toString(), ChangeFollower.Until.planned, left(end));
+            return withDiff(changes, report.change(), List.of());
+        });
+    }
+
+    ChangeResult status(ToolArguments.ReadArguments asked) {
+        return connected(changes -> {
+            InfrastructureChange change = changes.read(asked.change());
+            return ChangeResult.of(
+                    change,
+                    asked.resource() == null
+                            ? changes.diffs().of(change)
+                            : Optional.of(changes.diffs().of(change, asked.resource())),
+                    List.of());
+        });
     }
 
     /** Never the full log, even if the kubeconfig could read it. */
@@ -120,7 +174,15 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
     ChangeResult await(ToolArguments.WaitArguments asked) {
         long end = deadline(asked.waitSeconds());
         ChangeFollower.Until until = Objects.requireNonNullElse(asked.until(), ChangeFollower.Until.applied);
-        return connected(changes -> ChangeResult.of(changes.await(asked.change(), until, left(end)), List.of()));
+        return connected(changes -> {
+            ChangeReport report = changes.await(asked.change(), until, left(end));
+            // An agent that waits for approvals calls this many times, and has read the diff.
+            return until == ChangeFollower.Until.planned
+                            || report.state() == ChangeStanding.draft
+                            || report.state() == ChangeStanding.needs_revision
+                    ? withDiff(changes, report.change(), List.of())
+                    : ChangeResult.of(report, List.of());
+        });
     }
 
     ChangeResult withdraw(ToolArguments.WithdrawArguments asked) {

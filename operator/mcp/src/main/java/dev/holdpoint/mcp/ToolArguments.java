@@ -20,6 +20,8 @@ final class ToolArguments {
     private static final String REFRESH_ONLY = "Only update the stack's state from the cloud, and change no resource.";
     private static final String NO_REFRESH =
             "Read no resource. Only for removed blocks, when a provider cannot read their resources.";
+    private static final String DRAFT =
+            "Plan without calling reviewers. It and its revisions stay drafts until ready_change.";
     private static final String SECONDS = "How long to wait, in seconds. Default 30, at most 45.";
 
     private ToolArguments() {}
@@ -41,6 +43,7 @@ final class ToolArguments {
             @JsonPropertyDescription("Default: the stack that uses the edited files.")
             String stack,
 
+            @JsonPropertyDescription(DRAFT) boolean draft,
             @JsonPropertyDescription(EXPECT) List<String> expect,
             @JsonPropertyDescription(REPLACE) List<String> replace,
             @JsonPropertyDescription(TARGETS) List<String> targets,
@@ -63,6 +66,7 @@ final class ToolArguments {
             @JsonPropertyDescription("Default: the earlier reason.")
             String reason,
 
+            @JsonPropertyDescription(DRAFT) boolean draft,
             @JsonPropertyDescription(EXPECT) List<String> expect,
             @JsonPropertyDescription(REPLACE) List<String> replace,
             @JsonPropertyDescription(TARGETS) List<String> targets,
@@ -74,6 +78,25 @@ final class ToolArguments {
     record StatusArguments(
             @JsonProperty(required = true) @JsonPropertyDescription(CHANGE)
             String change) {}
+
+    record ReadArguments(
+            @JsonProperty(required = true) @JsonPropertyDescription(CHANGE)
+            String change,
+
+            @JsonPropertyDescription("An address: return only the diff of this resource or module.")
+            String resource) {}
+
+    record ReadyArguments(
+            @JsonProperty(required = true) @JsonPropertyDescription(CHANGE)
+            String change,
+
+            @JsonPropertyDescription(SECONDS) Integer waitSeconds) {}
+
+    record ResourcesArguments(
+            @JsonProperty(required = true) String stack,
+
+            @JsonPropertyDescription("Only resources whose address, id or name contains this.")
+            String filter) {}
 
     record WaitArguments(
             @JsonProperty(required = true) @JsonPropertyDescription(CHANGE)

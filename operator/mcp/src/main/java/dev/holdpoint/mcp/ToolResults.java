@@ -3,10 +3,14 @@ package dev.holdpoint.mcp;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.cli.follow.ChangeReport;
 import dev.holdpoint.cli.follow.ChangeStanding;
+import dev.holdpoint.cli.propose.DeclaringCommand;
+import dev.holdpoint.review.text.DiffBlocks;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The results of the tools. */
 final class ToolResults {
@@ -31,7 +35,19 @@ final class ToolResults {
 
             @JsonPropertyDescription(
                     "True if Holdpoint only reviews changes as advice, and the team merges and applies them.")
-            boolean observes) {}
+            boolean observes,
+
+            @JsonPropertyDescription("True if the stack allows drafts.")
+            boolean drafts) {}
+
+    record OwnChanges(@JsonProperty(required = true) List<ListedChange> changes, Integer total) {}
+
+    record ListedChange(
+            String change, String title, String stack, ChangeStanding state, String summary, String review) {
+        static ListedChange of(ChangeReport it) {
+            return new ListedChange(it.change(), it.title(), it.stack(), it.state(), it.summary(), it.review());
+        }
+    }
 
     /** A part of {@code holdpoint.dev/verdict/v1}. */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -57,10 +73,32 @@ final class ToolResults {
             String next,
 
             @JsonPropertyDescription("The files that were proposed or left out, and warnings.")
-            List<String> notes) {
+            List<String> notes,
 
+            @JsonPropertyDescription("The plan's diff, redacted as for reviewers.")
+            String diff,
+
+            @JsonPropertyDescription("The declaration that a refused plan needs, if its effects are intended.")
+            List<String> expect) {
         static ChangeResult of(ChangeReport status, List<String> notes) {
-            return new ChangeResult(status, next(status), notes);
+            return new ChangeResult(status, next(status), notes, null, null);
+        }
+
+        static ChangeResult of(InfrastructureChange change, Optional<String> diff, List<String> notes) {
+            ChangeReport status = ChangeReport.of(change);
+            String more = diff.filter(it -> DiffBlocks.of(it).isShortened()).isPresent()
+                    ? " The diff is shortened: get_change with `resource` shows one resource."
+                    : "";
+            return new ChangeResult(
+                    status,
+                    next(status) + more,
+                    notes,
+                    diff.orElse(null),
+                    Optional.ofNullable(change.getStatus())
+                            .map(it -> it.findings)
+                            .map(DeclaringCommand::expected)
+                            .filter(all -> !all.isEmpty())
+                            .orElse(null));
         }
 
         private static String next(ChangeReport status) {
@@ -73,7 +111,12 @@ final class ToolResults {
                         + " Edit the files and call revise_change, or push if you opened the pull request from a branch."
                         + " The revision continues on the same pull request.";
             }
+            if (status.draft() != null && status.state() == ChangeStanding.needs_approval) {
+                return "A person must allow these edits before they are planned, and nobody is told about a draft. Give the user the review link, or call ready_change.";
+            }
             return switch (status.state()) {
+                case draft ->
+                    "Read the diff and the findings. If they are what you intend, call ready_change. Otherwise edit the files and call revise_change, or call withdraw_change.";
                 case working -> "Holdpoint is working on the change. Call wait_for_change.";
                 case needs_approval ->
                     "People must approve, and you cannot. Give the user the review link."

@@ -6,13 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.DraftsSpec;
+import dev.holdpoint.api.DriftResult;
+import dev.holdpoint.api.DriftStatus;
 import dev.holdpoint.api.FeedbackStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.InventoryResource;
+import dev.holdpoint.api.InventorySpec;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.api.RepositorySpec;
+import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.api.StackInventory;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.clone.GitWork;
@@ -33,6 +40,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -97,8 +106,11 @@ final class McpServerTest {
         assertThat(tools)
                 .containsExactly(
                         "list_stacks true false",
+                        "list_resources true false",
+                        "list_changes true false",
                         "check_plan true false",
                         "propose_change false false",
+                        "ready_change false false",
                         "get_change true false",
                         "get_change_log true false",
                         "wait_for_change true false",
@@ -123,7 +135,7 @@ final class McpServerTest {
         Path file = folder.resolve("infra/shop/main.tf");
         Map<String, String> proposal = Map.of("title", "A", "reason", "B.");
         Files.writeString(file, "locals {\n  size = 2\n");
-        assertThat(error("propose_change", proposal)).contains("main.tf:3", "Correct the syntax");
+        assertThat(error("propose_change", proposal)).contains("main.tf:3", "a } is missing", "Correct the syntax");
 
         Files.writeString(file, "locals {\n  size = 2\n}\n");
         String first = call("propose_change", proposal).at("/status/change").asText();
@@ -180,6 +192,7 @@ final class McpServerTest {
         JsonNode refused = call("propose_change", proposal);
         assertThat(refused.at("/status/state").asText()).isEqualTo("needs_revision");
         assertThat(refused.at("/status/findings/0/remedy/0").asText()).isEqualTo("Declare it.");
+        assertThat(refused.at("/expect/0").asText()).isEqualTo("delete=1");
         String first = refused.at("/status/change").asText();
         assertThat(call("get_change_log", Map.of("change", first)).path("lines").toString())
                 .contains("Status: Refused");
@@ -201,6 +214,87 @@ final class McpServerTest {
         assertThat(stored(second).getSpec().withdrawal.reason).isEqualTo("Not now.");
         assertThat(error("revise_change", Map.of("change", second, "directory", "shop")))
                 .contains("cannot be revised");
+    }
+
+    @Test
+    void a_draft_and_its_revisions_show_their_diff_until_one_is_marked_ready() throws IOException {
+        install(stack -> stack.drafts = new DraftsSpec());
+        Path file = Files.writeString(folder.resolve("infra/shop/main.tf"), "locals {\n  size = 2\n}\n");
+        JsonNode first = call("propose_change", Map.of("title", "A", "reason", "B.", "draft", true));
+        assertThat(first.at("/status/state").asText()).isEqualTo("draft");
+        assertThat(first.path("diff").asText()).contains("size = 1", "size = 2");
+        assertThat(first.path("next").asText()).contains("ready_change");
+
+        Files.writeString(file, "locals {\n  size = 3\n}\n");
+        String second = call(
+                        "revise_change",
+                        Map.of("change", first.at("/status/change").asText()))
+                .at("/status/change")
+                .asText();
+        assertThat(stored(second).getSpec().draft).isTrue();
+        assertThat(call("get_change", Map.of("change", second, "resource", "a.two"))
+                        .path("diff")
+                        .asText())
+                .contains("size = 2")
+                .doesNotContain("size = 1");
+        assertThat(call("list_changes", Map.of()).findValuesAsText("change")).contains(second);
+        assertThat(Cli.run(
+                                new ProposeCommand(),
+                                "--draft",
+                                "-C",
+                                file.getParent().toString(),
+                                "--kubeconfig=" + folder.resolve("kubeconfig"))
+                        .output())
+                .contains("+ size = 2", "holdpoint ready " + second);
+
+        assertThat(call("ready_change", Map.of("change", second, "waitSeconds", 0))
+                        .at("/status/state")
+                        .asText())
+                .isEqualTo("working");
+        assertThat(stored(second).getSpec().draft).isFalse();
+    }
+
+    @Test
+    void drafts_and_the_inventory_need_the_stacks_consent() throws IOException {
+        install();
+        assertThat(error(
+                        "propose_change",
+                        Map.of("title", "A", "reason", "B.", "stack", "shop", "reapply", true, "draft", true)))
+                .contains("does not allow drafts", "`draft`");
+        assertThat(error("list_resources", Map.of("stack", "shop"))).contains("publishInventory");
+        assertThat(error("list_resources", Map.of("stack", "shpo"))).contains("one of these stacks: shop");
+    }
+
+    @Test
+    void a_long_inventory_is_cut_and_filtered() throws IOException {
+        StackInventory inventory = new StackInventory();
+        inventory.getMetadata().setName("shop");
+        inventory.setSpec(new InventorySpec());
+        inventory.getSpec().total = 300;
+        inventory.getSpec().resources = IntStream.range(0, 300)
+                .mapToObj(i -> {
+                    InventoryResource resource = new InventoryResource();
+                    resource.address = "a.b" + i;
+                    return resource;
+                })
+                .toList();
+        cluster.client().resource(inventory).create();
+        install(stack -> stack.publishInventory = true);
+        InfrastructureStack stack = cluster.client()
+                .resources(InfrastructureStack.class)
+                .withName("shop")
+                .require();
+        stack.setStatus(new SettingsStatus());
+        stack.getStatus().drift = new DriftStatus();
+        stack.getStatus().drift.result = DriftResult.Drifted;
+        cluster.client().resource(stack).updateStatus();
+
+        JsonNode all = call("list_resources", Map.of("stack", "shop"));
+        assertThat(all.at("/notes/0").asText()).startsWith("200 of 300");
+        assertThat(all.at("/drift/result").asText()).isEqualTo("Drifted");
+        assertThat(call("list_resources", Map.of("stack", "shop", "filter", "b299"))
+                        .findValuesAsText("address"))
+                .containsExactly("a.b299");
     }
 
     @Test
@@ -278,8 +372,12 @@ final class McpServerTest {
                 .orElseThrow();
     }
 
-    /** A checkout that is its own remote, and a cluster that refuses changes without an intent. */
     private void install() throws IOException {
+        install(stack -> {});
+    }
+
+    /** A checkout that is its own remote, and a cluster that refuses changes without an intent. */
+    private void install(Consumer<StackSpec> edit) throws IOException {
         StateCli.on(cluster, folder);
         Path checkout = folder.resolve("infra");
         Files.writeString(Files.createDirectories(checkout.resolve("shop")).resolve("main.tf"), "locals {}\n");
@@ -309,21 +407,31 @@ final class McpServerTest {
         stack.setSpec(new StackSpec());
         stack.getSpec().repository = "infra";
         stack.getSpec().path = "shop";
+        edit.accept(stack.getSpec());
         cluster.client().resource(stack).create();
 
         cluster.whenCreated(object -> {
             var status = object.putObject("status");
             if (object.path("kind").asText().equals("SelfSubjectReview")) {
                 status.putObject("userInfo").put("username", "agent");
+            } else if (object.at("/spec/draft").asBoolean()) {
+                status.put("phase", "Drafted")
+                        .put("nextActor", "requester")
+                        .put("draft", true)
+                        .put(
+                                "diff",
+                                "  # a.one will be created\n+ size = 1\n\n  # a.two will be created\n+ size = 2\n");
             } else if (object.path("spec").has("intent")) {
                 status.put("phase", "AwaitingApproval").put("nextActor", "approvers");
             } else {
                 status.put("phase", "Refused").put("nextActor", "requester");
                 status.putArray("findings")
                         .addObject()
+                        .put("rule", "undeclared-effect")
                         .put("severity", "refuse")
                         .putArray("remedy")
-                        .add("Declare it.");
+                        .add("Declare it.")
+                        .add("Use `--expect delete=1`.");
             }
             return object;
         });

@@ -29,8 +29,9 @@ final class AgentRules {
                         variables.change && ((request.operation == 'CREATE' && !dyn(object).spec.?source.?state.hasValue())
                           || (request.operation == 'UPDATE'
                               && oldObject.spec.requester == request.userInfo.username
-                              && has(object.spec.withdrawal)))""",
-                                "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own, nothing else."
+                              && (has(object.spec.withdrawal)
+                                    || (dyn(oldObject).spec.?draft.orValue(false) && !dyn(object).spec.?draft.orValue(true)))))""",
+                                "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own or mark them ready, nothing else."
                                         + " Put what you want done into a change: people review its plan, and Holdpoint applies it."
                                         + " Importing state is for people.")))
                 .when("is-an-agent", agent);
@@ -81,8 +82,9 @@ final class AgentRules {
                         new Validation(
                                 """
                                 request.operation != 'UPDATE' || !variables.controller
-                                  || ((variables.pullRequest || variables.unapplied) && has(object.spec.withdrawal))""",
-                                "holdpoint/A2: the controller updates a change only to withdraw one that it created;"
+                                  || ((variables.pullRequest || variables.unapplied) && has(object.spec.withdrawal))
+                                || (variables.pullRequest && oldObject.spec.?draft.orValue(false) && !object.spec.?draft.orValue(true))""",
+                                "holdpoint/A2: the controller updates a change only to withdraw one that it created, or to mark it ready;"
                                         + " ask the requester to set spec.withdrawal"),
                         new Validation(
                                 "variables.controller || (" + Cel.none("ownerReferences") + " && "

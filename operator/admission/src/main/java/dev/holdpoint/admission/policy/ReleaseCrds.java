@@ -21,6 +21,7 @@ public final class ReleaseCrds {
             "infrastructurechanges",
             "infrastructureplans",
             "infrastructurestacks",
+            "stackinventories",
             "stackstates");
 
     private static final YAMLMapper YAML = new YAMLMapper();

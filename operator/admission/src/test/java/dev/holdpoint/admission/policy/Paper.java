@@ -176,9 +176,10 @@ final class Paper {
                         || write.namespace().isEmpty()
                         || policy.namespaces().contains(write.namespace()))
                 && policy.resources().stream()
-                        .anyMatch(one -> one.group().equals(write.group())
-                                && one.plurals().contains(write.plural())
-                                && one.operations().contains(write.operation()));
+                        .anyMatch(one -> one.group().equals("*")
+                                || (one.group().equals(write.group())
+                                        && one.plurals().contains(write.plural())
+                                        && one.operations().contains(write.operation())));
     }
 
     /** An expression that fails denies, and a test that wants a denial must not take that for one. */

@@ -23,6 +23,8 @@ import dev.holdpoint.cli.cutover.CutoverCommand;
 import dev.holdpoint.cli.follow.CancelCommand;
 import dev.holdpoint.cli.follow.ListCommand;
 import dev.holdpoint.cli.follow.LogsCommand;
+import dev.holdpoint.cli.follow.ReadyCommand;
+import dev.holdpoint.cli.follow.ResourcesCommand;
 import dev.holdpoint.cli.follow.StatusCommand;
 import dev.holdpoint.cli.follow.WaitCommand;
 import dev.holdpoint.cli.guard.GuardCommand;
@@ -125,6 +127,7 @@ final class Commands {
         list(Group.SET_UP, "doctor", "Checks an installation.", () -> new DoctorCommand());
 
         list(Group.PROPOSE, "propose", "Opens a change with the edits of a checkout.", () -> new ProposeCommand());
+        list(Group.PROPOSE, "ready", "Hands a draft to reviewers.", () -> new ReadyCommand());
         list(Group.PROPOSE, "status", "Shows a change's phase, plan and findings.", () -> new StatusCommand());
         list(Group.PROPOSE, "wait", "Waits until a change is applied or cannot go on.", () -> new WaitCommand());
         list(
@@ -134,6 +137,7 @@ final class Commands {
                 () -> new LogsCommand());
         list(Group.PROPOSE, "list", "Lists the open changes.", () -> new ListCommand());
         list(Group.PROPOSE, "cancel", "Withdraws a change that you proposed.", () -> new CancelCommand());
+        list(Group.PROPOSE, "resources", "Lists the resources of a stack.", () -> new ResourcesCommand());
         list(Group.PROPOSE, "output", "Prints the outputs of a stack.", () -> new OutputCommand());
 
         list(

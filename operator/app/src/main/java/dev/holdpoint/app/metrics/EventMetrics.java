@@ -124,7 +124,7 @@ final class EventMetrics implements Telemetry {
         if (after.phase == before.phase && Objects.equals(after.round, before.round)) {
             return;
         }
-        if (isFirstPreview(before, after)) {
+        if (isFirstPreview(change, before, after)) {
             Timestamps.between(change.getMetadata().getCreationTimestamp(), now).ifPresent(timeToPreview::record);
         }
         if (after.phase == Phase.Refused) {
@@ -165,10 +165,13 @@ final class EventMetrics implements Telemetry {
     }
 
     /** No status says when a later round began, so only the first is timed. */
-    private static boolean isFirstPreview(ChangeStatus before, ChangeStatus after) {
+    private static boolean isFirstPreview(InfrastructureChange change, ChangeStatus before, ChangeStatus after) {
+        // The time until a draft is marked ready is its requester's.
         return UNPLANNED.contains(before.phase)
+                && !Boolean.FALSE.equals(change.getSpec().draft)
                 && (after.phase == Phase.AwaitingApproval
                         || after.phase == Phase.Reviewed
+                        || after.phase == Phase.Drafted
                         || after.phase == Phase.Refused)
                 && after.plan != null
                 && Objects.equals(after.round, 1);

@@ -83,7 +83,8 @@ final class InventoryMetrics {
     private static boolean isStalled(InfrastructureChange change) {
         boolean ended = switch (phase(change)) {
             case Applied, Failed, Withdrawn, Superseded, Expired, Merged -> true;
-            case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying, Reviewed -> false;
+            case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying, Reviewed, Drafted ->
+                false;
         };
         return !ended && change.getStatus() != null && Actor.PLATFORM.word().equals(change.getStatus().nextActor);
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.DriftResult;
 import dev.holdpoint.api.DriftStatus;
@@ -84,6 +85,26 @@ class NotifierTest {
         assertThat(item(0).path("title").asText()).isEqualTo("More memory");
         assertThat(item(0).path("change").asText()).isEqualTo("agents/more-memory");
         assertThat(item(0).path("detail").asText()).startsWith("Round 1: +").endsWith("approvals 0/1");
+    }
+
+    @Test
+    void a_draft_is_sent_only_when_it_is_ready() {
+        shop.world.change(Phase.Pending);
+        shop.world.signStack(stack -> stack.drafts = new DraftsSpec());
+        ShopAtWork roles = new ShopAtWork(shop.world);
+        roles.setDraft(true);
+        roles.planRound();
+        InfrastructureChange stalled = roles.change();
+        stalled.getStatus().nextActor = "platform";
+        client.resource(stalled).updateStatus();
+        shop.run(10, 600);
+        assertThat(webhook.events()).isEmpty();
+
+        roles.markReady();
+        roles.attest();
+        shop.run(10, 600);
+
+        assertThat(webhook.events()).containsExactly("approval-needed");
     }
 
     @Test

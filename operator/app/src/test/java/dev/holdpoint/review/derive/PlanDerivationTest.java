@@ -33,6 +33,7 @@ import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.PriorState;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.StateResource;
+import dev.holdpoint.core.plan.StateValues;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.scan.StackSource;
@@ -121,6 +122,11 @@ class PlanDerivationTest {
         Formats engine = new EngineFormats();
         Formats formats = new Formats() {
             @Override
+            public Optional<StateValues> stateValues(byte[] json) {
+                return new EngineFormats().stateValues(json);
+            }
+
+            @Override
             public Map<String, Value> priorValues(byte[] text) {
                 return engine.priorValues(text);
             }
@@ -170,7 +176,8 @@ class PlanDerivationTest {
                 List.of(),
                 "base",
                 "commit",
-                "holdpoint/agents/c");
+                "holdpoint/agents/c",
+                false);
         SettingsInForce settings = new SettingsInForce(stack, null, policies, guards, roster(), Sha256.of(new byte[0]));
         return new PlanDerivation(formats, CatalogFiles.load(), new CelRules())
                 .derive(new Evidence(

@@ -12,6 +12,7 @@ import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.RosterHistory;
 import java.util.Comparator;
@@ -63,6 +64,11 @@ public record ChangeRemote(Clone local, String name) {
             if (git().attempt("cat-file", "-e", head + ":" + change.folder() + "REVIEW.md")
                             .exit()
                     == 0) {
+                if (Sentences.isOfDraft(git().bytes("show", head + ":" + change.folder() + "REVIEW.md"))) {
+                    throw new UserError(
+                            Exit.REFUSED,
+                            change + " is a draft. It can be approved or rejected once its requester marks it ready");
+                }
                 throw new UserError(
                         Exit.REFUSED,
                         "the stack of " + change

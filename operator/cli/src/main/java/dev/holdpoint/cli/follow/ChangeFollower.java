@@ -3,16 +3,19 @@ package dev.holdpoint.cli.follow;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.PlanDiffs;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.propose.ProposalRequest;
 import dev.holdpoint.cli.propose.Proposer;
 import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -56,6 +59,20 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
         return KubeFailure.of(
                 "list the stacks",
                 () -> client.resources(InfrastructureStack.class).list().getItems());
+    }
+
+    /** The caller's Kubernetes user name. */
+    public String user() {
+        return new StateClient(client).user();
+    }
+
+    public PlanDiffs diffs() {
+        return new PlanDiffs(new StateClient(client));
+    }
+
+    /** @param filter a part of an address, id or name; null for all resources */
+    public ResourceListing resources(String stack, String filter, int most) {
+        return ResourceListing.read(client, stack, filter, most);
     }
 
     /** @param notes gets both progress and warnings */
@@ -110,7 +127,7 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
         return switch (ChangeStanding.of(change)) {
             case working -> until == Until.planned && ChangeState.waitsForBranchRules(change);
             case needs_approval -> until == Until.planned;
-            case needs_revision, needs_administrator, applied, closed, reviewed, merged -> true;
+            case needs_revision, needs_administrator, applied, closed, reviewed, merged, draft -> true;
         };
     }
 
@@ -121,6 +138,35 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
         all.sort(
                 Comparator.comparing(ChangeReport::createdAt, Comparator.nullsLast(Comparator.<String>reverseOrder())));
         return all;
+    }
+
+    /** Hands a draft to reviewers. Safe to repeat. The API server decides who may. */
+    public void markReady(InfrastructureChange found) {
+        ChangeName change = ChangeName.of(found);
+        PullRequestSource pull = found.getSpec().source.pullRequest;
+        if (found.getSpec().withdrawal != null || ChangeStanding.of(found) == ChangeStanding.closed) {
+            throw new UserError(
+                    Exit.REFUSED,
+                    change + " has ended ("
+                            + (found.getSpec().withdrawal != null ? "withdrawn" : ChangeState.message(found))
+                            + "); name its newest revision, or propose it again");
+        }
+        if (!found.getSpec().stillDraft()) {
+            return;
+        }
+        if (pull != null) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    pull.parent == null
+                            ? change + " follows pull request " + pull.number
+                                    + "; mark that as ready for review on the forge"
+                            : change + " is one stack's part of " + pull.parent.namespace + "/" + pull.parent.name
+                                    + "; mark that change ready");
+        }
+        KubeFailure.of(
+                "mark " + change + " ready",
+                () -> client.resource(found)
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"draft\": false}}"));
     }
 
     /** Safe to repeat. The API server decides who may withdraw a change. */

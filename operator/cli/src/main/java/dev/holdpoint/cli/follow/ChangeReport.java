@@ -80,7 +80,10 @@ public record ChangeReport(
 
         @JsonPropertyDescription(
                 "True if the stack only observes: the review is advice, and the team merges and applies.")
-        Boolean observed) {
+        Boolean observed,
+
+        @JsonPropertyDescription("True until a draft is marked ready.")
+        Boolean draft) {
 
     /** @param severity refuse, ask or note */
     public record ReportedFinding(
@@ -131,13 +134,19 @@ public record ChangeReport(
                         .or(() -> ObstacleText.of(change).map(it -> it.advice() + " " + it.command()))
                         .orElse(null),
                 stepSeconds(status),
-                status.observed);
+                status.observed,
+                change.getSpec().stillDraft() ? Boolean.TRUE : null);
     }
 
     private static Map<String, Double> stepSeconds(ChangeStatus status) {
         Map<String, Double> seconds = new LinkedHashMap<>();
         ChangeStep.durations(status).forEach((step, took) -> seconds.put(step.word(), took.toMillis() / 1000.0));
         return seconds.isEmpty() ? null : seconds;
+    }
+
+    /** Whether nothing more happens to the change. */
+    public boolean hasEnded() {
+        return state == ChangeStanding.applied || state == ChangeStanding.closed || phase == Phase.Failed;
     }
 
     private static String time(double seconds) {

@@ -16,7 +16,8 @@ public enum ChangeStanding {
     applied(Exit.DONE),
     closed(Exit.REFUSED),
     reviewed(Exit.DONE),
-    merged(Exit.DONE);
+    merged(Exit.DONE),
+    draft(Exit.HUMANS);
 
     private final int exit;
 
@@ -44,10 +45,18 @@ public enum ChangeStanding {
             // Until the edits are merged, a checkout would propose them again.
             case Applied -> "nobody".equals(status.nextActor) ? applied : byActor(status);
             case Applying -> byActor(status);
-            case Refused, Rejected -> change.getSpec().withdrawal == null ? needs_revision : working;
-            case Pending, Open, Planning, AwaitingApproval, Approved, Reviewed ->
-                change.getSpec().withdrawal == null ? byActor(status) : working;
+            case Refused, Rejected ->
+                change.getSpec().withdrawal == null && !ChangeState.isBecomingReady(change) ? needs_revision : working;
+            case Pending, Open, Planning, AwaitingApproval, Approved, Reviewed, Drafted ->
+                change.getSpec().withdrawal == null ? beforeApply(change, byActor(status)) : working;
         };
+    }
+
+    private static ChangeStanding beforeApply(InfrastructureChange change, ChangeStanding byActor) {
+        if (byActor == needs_administrator) {
+            return byActor;
+        }
+        return ChangeState.isBecomingReady(change) ? working : ChangeState.isDrafted(change) ? draft : byActor;
     }
 
     private static ChangeStanding byActor(ChangeStatus status) {

@@ -1,12 +1,17 @@
 package dev.holdpoint.cli.follow;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.review.text.Sentences;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -16,7 +21,7 @@ import picocli.CommandLine.Spec;
 final class FollowOptions {
     static final String CHANGE = ChangeResolver.CHANGE;
     static final String EXITS =
-            "Exit 0: applied, or on a stack that observes reviewed or merged; 3: waits for approval; 4: refused, failed or closed;"
+            "Exit 0: applied, or on a stack that observes reviewed or merged; 3: waits for approval, or is a planned draft; 4: refused, failed or closed;"
                     + " 5: still in progress; 6: an administrator must act.";
 
     @Spec(Spec.Target.MIXEE)
@@ -43,9 +48,26 @@ final class FollowOptions {
 
     /** Prints the report and returns its exit code. */
     int report(ChangeReport report) {
-        print(report, report.lines());
+        return report(report, Optional.empty());
+    }
+
+    /** The same with a diff. */
+    int report(ChangeReport report, Optional<String> diff) {
+        print(
+                new WithDiff(report, diff.orElse(null)),
+                Stream.concat(
+                                diff.stream()
+                                        .flatMap(it -> (it + "\n\n").lines())
+                                        .map(Sentences::visible),
+                                report.lines().stream())
+                        .toList());
         return report.state().exit();
     }
+
+    /** The report's JSON with one more field. */
+    record WithDiff(
+            @JsonUnwrapped ChangeReport report,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String diff) {}
 
     void print(Record json, List<String> text) {
         if (results.areJson()) {

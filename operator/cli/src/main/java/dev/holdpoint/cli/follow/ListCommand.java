@@ -1,9 +1,7 @@
 package dev.holdpoint.cli.follow;
 
-import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.TextTable;
-import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,9 +35,9 @@ public final class ListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return options.run(changes -> {
-            String user = mine ? new StateClient(changes.client()).user() : null;
+            String user = mine ? changes.user() : null;
             List<ChangeReport> found = changes.list().stream()
-                    .filter(it -> all || !hasEnded(it))
+                    .filter(it -> all || !it.hasEnded())
                     .filter(it -> stack == null || stack.equals(it.stack()))
                     .filter(it -> user == null || user.equals(it.requester()))
                     .toList();
@@ -50,12 +48,6 @@ public final class ListCommand implements Callable<Integer> {
                             : table(found));
             return Exit.DONE;
         });
-    }
-
-    private static boolean hasEnded(ChangeReport report) {
-        return report.state() == ChangeStanding.applied
-                || report.state() == ChangeStanding.closed
-                || report.phase() == Phase.Failed;
     }
 
     private static List<String> table(List<ChangeReport> changes) {

@@ -1,8 +1,11 @@
 package dev.holdpoint.cli.follow;
 
+import dev.holdpoint.api.InfrastructureChange;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code status}: a change's phase, plan and findings. */
@@ -20,8 +23,24 @@ public final class StatusCommand implements Callable<Integer> {
     @Parameters(paramLabel = "CHANGE", description = FollowOptions.CHANGE)
     private String change;
 
+    @Option(names = "--diff", description = "also print the plan's diff, shortened if it is long")
+    private boolean diff;
+
+    @Option(
+            names = "--resource",
+            paramLabel = "ADDRESS",
+            description = "also print the diff of this resource or module")
+    private String resource;
+
     @Override
     public Integer call() {
-        return options.run(changes -> options.report(ChangeReport.of(changes.read(change))));
+        return options.run(changes -> {
+            InfrastructureChange found = changes.read(change);
+            return options.report(
+                    ChangeReport.of(found),
+                    resource != null
+                            ? Optional.of(changes.diffs().of(found, resource))
+                            : diff ? changes.diffs().of(found) : Optional.empty());
+        });
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.EncodedValues;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.HoldsKind;
@@ -144,6 +145,9 @@ record NewStacks(
                     spec.policies = List.of(StarterPolicy.nameFor(spec.stage));
                     spec.accounts = null;
                     spec.encodedValues = EncodedValues.Diff;
+                    spec.drafts = new DraftsSpec();
+                    spec.drafts.maxOpen = DraftsSpec.USUAL_MAX_OPEN;
+                    spec.publishInventory = true;
                     // A root module that is added later usually has a backend with nothing in it.
                     spec.existingState = state.filter(it -> taken.isEmpty() || it.startsWith("local "))
                             .orElse(null);

@@ -21,6 +21,7 @@ import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.review.text.RuleBook;
+import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.audit.LedgerProof;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -85,16 +86,20 @@ final class Waiting {
     /**
      * Everything that a clone tells of a change.
      *
-     * @param advice whether its branch has a review without a statement to sign, because its stack only observes
+     * @param review on its branch; without a round, it is that of a draft or of a stack that only observes
      */
-    Answer of(String change, Optional<Round> round, boolean advice, Instant now) {
+    Answer of(String change, Optional<Round> round, Optional<byte[]> review, Instant now) {
         Optional<String> uid = uid(change, round);
         Optional<ChangeEnded> end = end(uid);
         Optional<Proven> refusal = refusal(uid, round);
         if (end.isPresent()) {
             satisfied("ended as " + end.get().end().phase() + ": " + end.get().message());
             next = end.get().end() == ChangeEnded.End.FAILED ? "requester" : "nobody";
-        } else if (advice) {
+        } else if (review.filter(Sentences::isOfDraft).isPresent()) {
+            unsatisfied("it is a draft, so nothing can be approved until its requester marks it ready");
+            refusal.ifPresent(it -> refused(it, round));
+            next = "requester";
+        } else if (round.isEmpty() && review.isPresent()) {
             satisfied(
                     "reviewed as advice: the stack only observes, so nothing can be approved. Merge and apply as usual");
             refusal.ifPresent(it -> refused(it, round));

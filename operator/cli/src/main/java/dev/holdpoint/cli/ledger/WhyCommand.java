@@ -106,7 +106,7 @@ public final class WhyCommand implements Callable<Integer> {
             say(
                     name,
                     new Waiting((LedgerProof.Result.Sound) proof)
-                            .of(name.toString(), round, round.isEmpty() && hasReview(clone, name), Instant.now()));
+                            .of(name.toString(), round, review(clone, name), Instant.now()));
             return Exit.DONE;
         } catch (Clone.Odd e) {
             throw input.wrong(e.file() + ": " + e.getMessage());
@@ -159,10 +159,9 @@ public final class WhyCommand implements Callable<Integer> {
                 : new LedgerInClone(clone, commit.get()).prove(proof, Optional.empty());
     }
 
-    private boolean hasReview(Clone clone, ChangeName name) throws Clone.Odd {
+    private Optional<byte[]> review(Clone clone, ChangeName name) throws Clone.Odd {
         Optional<String> commit = clone.commit("refs/remotes/" + remote + "/" + name.branch());
-        return commit.isPresent()
-                && clone.file(commit.get(), name.folder() + "REVIEW.md").isPresent();
+        return commit.isEmpty() ? Optional.empty() : clone.file(commit.get(), name.folder() + "REVIEW.md");
     }
 
     private Optional<Waiting.Round> round(SettingsInput input, Clone clone, ChangeName name) throws Clone.Odd {

@@ -3,16 +3,30 @@ package dev.holdpoint.cli.propose;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.cli.ShellWord;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /** Repeats a {@code propose} command with the declaration that its refusal asks for. */
-final class DeclaringCommand {
-    private static final Pattern FLAGS = Pattern.compile("`((?:--expect [a-z]+=[0-9]+ ?)+)`");
+public final class DeclaringCommand {
+    private static final Pattern FLAG = Pattern.compile("--expect ([a-z]+)=([0-9]{1,9})");
 
     private DeclaringCommand() {}
+
+    /** The values for {@code --expect} that the findings ask for. If they are of several stacks, the highest count of each effect. */
+    public static List<String> expected(List<FindingStatus> findings) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        findings.stream()
+                .filter(it -> "undeclared-effect".equals(it.rule))
+                .flatMap(it -> FLAG.matcher(String.valueOf(it.remedy)).results())
+                .forEach(flag -> counts.merge(flag.group(1), Integer.valueOf(flag.group(2)), Math::max));
+        return counts.entrySet().stream()
+                .map(it -> it.getKey() + "=" + it.getValue())
+                .toList();
+    }
 
     /**
      * @param arguments of the refused command, without {@code holdpoint}
@@ -33,9 +47,8 @@ final class DeclaringCommand {
                 line.add(ShellWord.of(word.replaceAll("\\R", " ")));
             }
         }
-        return FLAGS.matcher(String.valueOf(refusals.getFirst().remedy))
-                .results()
-                .findFirst()
-                .map(flags -> line + " " + flags.group(1));
+        return Optional.of(expected(refusals))
+                .filter(all -> !all.isEmpty())
+                .map(all -> line + " --expect " + String.join(" --expect ", all));
     }
 }

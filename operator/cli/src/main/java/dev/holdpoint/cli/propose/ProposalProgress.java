@@ -52,7 +52,7 @@ final class ProposalProgress {
             return !onForge
                     || (status.pullRequest != null && Objects.equals(status.pullRequest.reviewersRound, status.round));
         }
-        if (!ChangeState.isBeforeReview(change)) {
+        if (!ChangeState.isBeforeReview(change) && !ChangeState.isDrafted(change)) {
             return true;
         }
         boolean forPeople = "approvers".equals(status.nextActor) || "requester".equals(status.nextActor);

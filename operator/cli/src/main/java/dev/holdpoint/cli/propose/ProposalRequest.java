@@ -11,6 +11,7 @@ import java.util.List;
  *
  * @param expected each as {@code EFFECT[:TYPE]=COUNT}
  * @param separate whether the change last proposed from this branch stays open
+ * @param draft whether to ask for a draft; the revision of a draft is one in any case
  */
 public record ProposalRequest(
         Path folder,
@@ -23,7 +24,8 @@ public record ProposalRequest(
         boolean reapply,
         String base,
         boolean separate,
-        boolean scan) {
+        boolean scan,
+        boolean draft) {
     /** Combines the options of a repair, and refuses those that no plan can have. */
     public static PlanScope scopeOf(List<String> targets, boolean refreshOnly, boolean noRefresh) {
         if (refreshOnly && noRefresh) {

@@ -12,6 +12,8 @@ import dev.holdpoint.review.text.Sentences;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  * @param leftOut edited or new files that are not in the change
  * @param review the pull request's URL, or without a forge the branch
  * @param approverCommand with which a person approves or allows the change
+ * @param readyCommand with which the requester hands a planned draft to reviewers
  */
 record ProposalResult(
         String format,
@@ -37,9 +40,11 @@ record ProposalResult(
         String message,
         String review,
         List<FindingStatus> findings,
-        String approverCommand) {
+        String approverCommand,
+        String diff,
+        String readyCommand) {
 
-    static ProposalResult of(InfrastructureChange change, List<String> leftOut) {
+    static ProposalResult of(InfrastructureChange change, List<String> leftOut, Optional<String> diff) {
         ChangeSpec spec = change.getSpec();
         ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
         boolean forge = ProposalProgress.forgeNeedsAdministrator(change);
@@ -59,7 +64,9 @@ record ProposalResult(
                 forge ? status.pullRequest.problem : status.message,
                 status.pullRequest != null && status.pullRequest.url != null ? status.pullRequest.url : status.reviewAt,
                 Objects.requireNonNullElse(status.findings, List.of()),
-                ChangeState.approverCommand(change));
+                ChangeState.approverCommand(change),
+                diff.orElse(null),
+                ChangeState.readyCommand(change));
     }
 
     /** The lines that follow the wait. */
@@ -70,10 +77,20 @@ record ProposalResult(
                         : "Plan: " + summary
                                 + (tier == null ? "" : ", tier " + tier.name().toLowerCase(Locale.ROOT)),
                 ChangeState.statusLine(phase, message),
-                review == null ? "" : "Review: " + review);
-        return Stream.concat(
-                        status, Stream.ofNullable(approverCommand).flatMap(it -> ApproverCommand.lines(it).stream()))
-                .filter(line -> !line.isEmpty())
+                review == null ? "" : "Review: " + review,
+                readyCommand == null ? "" : "If the plan is right, run: " + readyCommand);
+        return Stream.of(
+                        Stream.ofNullable(diff).flatMap(it -> ("\n" + it + "\n\n").lines()),
+                        findings.stream()
+                                .filter(it -> readyCommand != null && "ask".equals(it.severity))
+                                .map(it -> "Finding: " + it.rule + (it.address == null ? "" : " " + it.address) + ": "
+                                        + it.saw),
+                        Stream.concat(
+                                        status,
+                                        Stream.ofNullable(approverCommand)
+                                                .flatMap(it -> ApproverCommand.lines(it).stream()))
+                                .filter(line -> !line.isEmpty()))
+                .flatMap(Function.identity())
                 .map(Sentences::visible);
     }
 }

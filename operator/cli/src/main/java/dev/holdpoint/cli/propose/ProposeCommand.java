@@ -1,10 +1,12 @@
 package dev.holdpoint.cli.propose;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.PlanDiffs;
 import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.Namespaces;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Spec;
         name = "propose",
         mixinStandardHelpOptions = true,
         description = {
-            "Opens a change with the edits of a checkout, committed or not, and prints its pull request."
+            "Opens a change with the edits of a checkout, committed or not, and prints its plan's diff and its pull request."
                     + " Run again on the same branch, it replaces that change with the current edits.",
             "Exit 0 when the change is open; 2 for bad input; 4 when it is refused; 6 when an administrator must act."
         })
@@ -94,6 +96,12 @@ public final class ProposeCommand implements Callable<Integer> {
             description = "compare with this revision, instead of fetching the base branch")
     private String base;
 
+    @Option(
+            names = "--draft",
+            description =
+                    "plan without calling reviewers; the change and its revisions stay drafts until `holdpoint ready`")
+    private boolean draft;
+
     @Option(names = "--new", description = "open a separate change, and leave the earlier one open")
     private boolean separate;
 
@@ -132,7 +140,8 @@ public final class ProposeCommand implements Callable<Integer> {
                     reapply || refreshOnly,
                     base,
                     separate,
-                    !noScan);
+                    !noScan,
+                    draft);
             try (KubernetesClient client = options.client()) {
                 Proposer.Opened opened = supersedes == null
                         ? new Proposer(client, namespace, request, this::say, this::warn).open()
@@ -140,7 +149,8 @@ public final class ProposeCommand implements Callable<Integer> {
                 return report(
                         new ProposalProgress(new StateClient(client), opened.onForge())
                                 .follow(opened.change(), Duration.ofSeconds(wait)),
-                        opened.leftOut());
+                        opened.leftOut(),
+                        new PlanDiffs(new StateClient(client)));
             }
         });
     }
@@ -161,16 +171,22 @@ public final class ProposeCommand implements Callable<Integer> {
         spec.commandLine().getErr().flush();
     }
 
-    private int report(InfrastructureChange change, List<String> leftOut) {
-        ProposalResult result = ProposalResult.of(change, leftOut);
+    private int report(InfrastructureChange change, List<String> leftOut, PlanDiffs diffs) {
+        ProposalResult result = ProposalResult.of(change, leftOut, diffs.of(change));
         if (results.areJson()) {
             results.print(result);
         }
         result.lines().forEach(this::say);
-        if (!ChangeState.isOpen(change)) {
+        // A split change stays in its phase when one of its stacks is refused.
+        boolean refusedInPart = change.getSpec().stillDraft()
+                && result.phase() == Phase.Planning
+                && change.getStatus().members != null
+                && !result.findings().isEmpty();
+        if (!ChangeState.isOpen(change) || refusedInPart) {
             throw new UserError(
                     Exit.REFUSED,
-                    result.change() + " is " + result.phase() + "." + ChangeState.reasons(change)
+                    result.change() + " is " + (refusedInPart ? "refused for a stack" : result.phase()) + "."
+                            + ChangeState.reasons(change)
                             + DeclaringCommand.of(
                                             spec.commandLine().getParseResult().originalArgs(), result.findings())
                                     .map(line -> "\nIf all of that is intended, run:\n  " + line)

@@ -97,7 +97,9 @@ public final class Proposer {
             throw new UserError(
                     Exit.BAD_INPUT,
                     "your change " + ChangeName.of(open)
-                            + " has this title, and other edits or options. Revise that change, or give another --title for a separate one");
+                            + " has this title, and other edits or options. Revise that change"
+                            + (open.getSpec().stillDraft() ? " or mark it ready" : "")
+                            + ", or give another --title for a separate one");
         }
         progress.accept("This change was already open.");
         return open;
@@ -107,7 +109,9 @@ public final class Proposer {
         var json = client.getKubernetesSerialization();
         ChangeSpec compared = json.clone(asked);
         compared.supersedes = earlier.getSpec().supersedes;
-        return json.asJson(compared).equals(json.asJson(earlier.getSpec()));
+        compared.draft = earlier.getSpec().draft;
+        return asked.stillDraft() == earlier.getSpec().stillDraft()
+                && json.asJson(compared).equals(json.asJson(earlier.getSpec()));
     }
 
     /** No checkout remembers a change without edits. The caller's refused one is revised, so that its pull request continues. */
@@ -295,7 +299,8 @@ public final class Proposer {
     private static boolean isRevisable(InfrastructureChange change) {
         return change.getSpec().withdrawal == null
                 && switch (ChangeState.phase(change)) {
-                    case Pending, Open, Planning, AwaitingApproval, Approved, Refused, Rejected, Reviewed -> true;
+                    case Pending, Open, Planning, AwaitingApproval, Approved, Refused, Rejected, Reviewed, Drafted ->
+                        true;
                     // `/holdpoint plan` finishes a failed change in another one, and merges its pull request.
                     case Failed, Applied ->
                         !PlanScopes.isAppliedInFull(change)
@@ -305,9 +310,23 @@ public final class Proposer {
                 };
     }
 
+    private void demandDrafts(String stack) {
+        if (request.draft()
+                && StackChoice.named(list(InfrastructureStack.class), stack).getSpec().drafts == null) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "the stack " + stack
+                            + " does not allow drafts. Leave out --draft to call reviewers at once, or have `drafts: {}` signed in its settings");
+        }
+    }
+
     /** An open change that already asks for the same is kept, along with its approvals. */
     private InfrastructureChange create(ChangeSpec asked, String title, Optional<InfrastructureChange> earlier) {
         PlanScopes.write(request.scope(), asked);
+        if (request.draft() || earlier.filter(it -> it.getSpec().stillDraft()).isPresent()) {
+            demandDrafts(asked.stacks.getFirst());
+            asked.draft = true;
+        }
         Optional<ChangeSpec> before = earlier.map(InfrastructureChange::getSpec);
         asked.title = Optional.ofNullable(title)
                 .or(() -> before.map(it -> it.title))

@@ -278,7 +278,7 @@ class WhyCommandTest {
                                 Shop.REVIEW,
                                 Shop.PREVIEW,
                                 List.of(git.shop.tag("ada", "approve", 1)))),
-                        false,
+                        Optional.empty(),
                         Shop.NOW);
         assertThat(open.of(Waiting.Kind.UNSATISFIED))
                 .anySatisfy(line -> assertThat(line).contains("is not judged: the ledger has no roster"))
@@ -288,7 +288,7 @@ class WhyCommandTest {
                 .of(
                         "agents/more-memory",
                         Optional.of(new Waiting.Round(git.shop.template(1), Shop.REVIEW, Shop.PREVIEW, List.of())),
-                        false,
+                        Optional.empty(),
                         Instant.parse("2026-12-01T00:00:00Z"));
         assertThat(late.lines().toString()).contains("expired");
         assertThat(late.next()).isEqualTo("requester");
@@ -296,7 +296,7 @@ class WhyCommandTest {
                 .of(
                         "agents/more-memory",
                         Optional.of(new Waiting.Round(git.shop.template(1), new byte[0], Shop.PREVIEW, List.of())),
-                        false,
+                        Optional.empty(),
                         Shop.NOW);
         assertThat(swapped.lines().toString()).contains("do not vote on it");
         assertThat(swapped.next()).isEqualTo("platform");

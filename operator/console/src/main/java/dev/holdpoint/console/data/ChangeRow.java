@@ -84,7 +84,8 @@ public record ChangeRow(
     private static boolean isEnd(Phase phase) {
         return switch (phase) {
             case Applied, Failed, Withdrawn, Superseded, Expired, Merged -> true;
-            case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying, Reviewed -> false;
+            case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying, Reviewed, Drafted ->
+                false;
         };
     }
 

@@ -37,6 +37,7 @@ record Badge(String text, String tone) {
             case AwaitingApproval -> warn(name);
             case Refused -> change.observed() ? warn("Would be refused") : bad(name);
             case Rejected, Failed -> bad(name);
+            case Drafted -> plain("Draft");
             case Reviewed -> plain("Reviewed as advice");
             case Merged -> plain("Merged by the team");
             case Applied -> good(name);

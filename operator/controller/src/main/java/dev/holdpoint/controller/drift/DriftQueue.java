@@ -135,6 +135,7 @@ final class DriftQueue {
                                 Superseded,
                                 Expired,
                                 Reviewed,
+                                Drafted,
                                 Merged -> List.of();
                     };
             sets.forEach(set -> set.addAll(change.getSpec().stacks));

@@ -73,6 +73,7 @@ final class ChangeNotifications {
                     Superseded,
                     Expired,
                     Reviewed,
+                    Drafted,
                     Merged -> false;
         };
     }
@@ -93,7 +94,9 @@ final class ChangeNotifications {
     /** @param titles a change's title, if it may be sent */
     static List<PendingNotification> of(
             InfrastructureChange change, Instant now, Function<InfrastructureChange, Optional<String>> titles) {
-        return mayNeedPerson(change, now) ? new ChangeNotifications(change, titles).find(now) : List.of();
+        return mayNeedPerson(change, now) && !change.getSpec().stillDraft()
+                ? new ChangeNotifications(change, titles).find(now)
+                : List.of();
     }
 
     private List<PendingNotification> find(Instant now) {

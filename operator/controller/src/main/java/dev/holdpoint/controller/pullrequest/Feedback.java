@@ -29,6 +29,7 @@ final class Feedback {
                 || status.phase == Phase.Rejected
                 || status.phase == Phase.Refused
                 || status.phase == Phase.Reviewed
+                || status.phase == Phase.Drafted
                 || status.members != null
                 || PermissionText.awaited(status).isPresent();
         Roster roster = discussion.context().settings().roster();

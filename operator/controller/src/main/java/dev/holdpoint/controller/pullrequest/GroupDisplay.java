@@ -38,11 +38,13 @@ record GroupDisplay(PullRequestDisplay display) {
         return Objects.requireNonNullElse(change.getSpec().source.pullRequest.followUp, 0);
     }
 
-    /** Whether every stack has its plan, so that one review covers them all. */
+    /** Whether every stack has its plan and none is a draft, so that one review covers them all. */
     static boolean isPlanned(List<InfrastructureChange> group) {
         return !group.isEmpty()
                 && group.size() >= ChangeGroup.stacksOf(group.getFirst()).size()
-                && group.stream().map(ChangeGroup::progress).noneMatch(GroupMember.Progress.PLANNING::equals);
+                && group.stream()
+                        .map(ChangeGroup::progress)
+                        .noneMatch(it -> it == GroupMember.Progress.PLANNING || it == GroupMember.Progress.DRAFTED);
     }
 
     private static boolean hasPreview(ChangeContext context, PlanStatus plan) {

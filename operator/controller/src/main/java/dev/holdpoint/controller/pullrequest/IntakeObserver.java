@@ -120,7 +120,9 @@ final class IntakeObserver {
         return new IntakeSnapshot(
                 PullRequestObserver.state(context, Optional.of(discussion.pull())),
                 origin,
-                discussion.pull().draft(),
+                isSplit()
+                        ? context.change().getSpec().stillDraft()
+                        : discussion.pull().draft(),
                 new LazyFact<>(this::edits),
                 new LazyFact<>(() -> subject.get().latest()),
                 new LazyFact<>(() -> commands.get().view(subject.get().source())));

@@ -63,6 +63,11 @@ record IntakePerformer(PullRequestDependencies parts, IntakeObserver seen) {
             case COMMENT_ON_ROOTS -> seen.edited.get().orElseThrow().roots().comment();
             case ANSWER_COMMANDS -> parts.commands().answer(seen.commands.get());
             case COMPLETE_GROUP -> planner().createMissing();
+            // The group is read again, because the step before may have completed it.
+            case MARK_READY ->
+                ChangeGroup.of(seen.subject.get().last().orElseThrow(), parts.changes())
+                        .changes()
+                        .forEach(parts.sources()::markReady);
             case REPEAT_STATUS -> setStatus(lastStatus(seen.subject.get()));
         }
     }

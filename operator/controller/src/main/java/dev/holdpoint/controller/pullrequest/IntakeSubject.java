@@ -67,7 +67,20 @@ record IntakeSubject(
                 last.getSpec().source.pullRequest.commit.equals(source),
                 isBeingApplied(),
                 changes().stream().allMatch(IntakeSubject::isAbandoned),
-                changes().stream().flatMap(it -> Withdrawals.of(it).stream()).toList()));
+                changes().stream().flatMap(it -> Withdrawals.of(it).stream()).toList(),
+                drafts()));
+    }
+
+    private IntakeSnapshot.Drafts drafts() {
+        List<InfrastructureChange> drafts =
+                changes().stream().filter(it -> it.getSpec().stillDraft()).toList();
+        if (drafts.isEmpty()) {
+            return IntakeSnapshot.Drafts.NONE;
+        }
+        return drafts.stream()
+                        .anyMatch(it -> Phases.stage(ChangeGroup.phase(it)).isEnd())
+                ? IntakeSnapshot.Drafts.ENDED
+                : IntakeSnapshot.Drafts.OPEN;
     }
 
     private static boolean isAbandoned(InfrastructureChange change) {

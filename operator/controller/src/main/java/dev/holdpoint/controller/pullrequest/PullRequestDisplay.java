@@ -221,7 +221,7 @@ final class PullRequestDisplay {
     /** Green only after the apply, so that a required status keeps the merge button off until then. See also {@link AdviceStatus}. */
     static Forge.CommitStatus.State state(InfrastructureChange change) {
         return switch (change.getStatus().phase) {
-            case Pending, Open, Planning, AwaitingApproval, Approved, Applying, Reviewed, Merged ->
+            case Pending, Open, Planning, AwaitingApproval, Approved, Applying, Reviewed, Drafted, Merged ->
                 Forge.CommitStatus.State.PENDING;
             case Applied ->
                 change.getSpec().appliesInPart() ? Forge.CommitStatus.State.PENDING : Forge.CommitStatus.State.SUCCESS;

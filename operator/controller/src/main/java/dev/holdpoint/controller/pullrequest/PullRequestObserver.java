@@ -23,6 +23,7 @@ import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.reconcile.edits.DraftChecks;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
@@ -99,7 +100,9 @@ final class PullRequestObserver {
                         change.getSpec().appliesInPart(),
                         context.settings().observes(),
                         isUninvited(change),
-                        MergeRules.awaitsUpdate(change)),
+                        MergeRules.awaitsUpdate(change),
+                        change.getSpec().stillDraft(),
+                        isMarkedAsDraft(change)),
                 kind(),
                 Revisions.number(change).isPresent(),
                 view(number, pull),
@@ -113,6 +116,18 @@ final class PullRequestObserver {
                 new LazyFact<>(() -> commands.get().view(pull.orElseThrow().headCommit())));
     }
 
+    private static boolean isMarkedAsDraft(InfrastructureChange change) {
+        return change.getStatus().pullRequest != null && Boolean.TRUE.equals(change.getStatus().pullRequest.draft);
+    }
+
+    /** Whether Holdpoint may have made the pull request a draft, for this change or for the one that it continues. */
+    boolean isOfDraft() {
+        return change.getSpec().draft != null
+                || older.get()
+                        .filter(it -> it.getSpec().stillDraft() || isMarkedAsDraft(it))
+                        .isPresent();
+    }
+
     static PullState state(ChangeContext context, Optional<Forge.PullRequest> pull) {
         return pull.map(it -> switch (it.state()) {
                     case Open ->
@@ -123,12 +138,14 @@ final class PullRequestObserver {
                 .orElse(PullState.ABSENT);
     }
 
-    /** Whether the change was refused because its requester may not ask at all. */
+    /** Whether the change was refused because its requester may not ask at all, or not for a new draft. */
     static boolean isUninvited(InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
         return ChangeGroup.phase(change) == Phase.Refused
                 && status.findings != null
-                && status.findings.stream().anyMatch(it -> NOT_A_REQUESTER.contains(it.rule));
+                && status.findings.stream()
+                        .anyMatch(it -> NOT_A_REQUESTER.contains(it.rule)
+                                || (change.getSpec().supersedes == null && DraftChecks.RULES.contains(it.rule)));
     }
 
     private PullRequestKind kind() {

@@ -63,6 +63,10 @@ final class PullRequestPerformer {
         return switch (step) {
             case PullRequestStep.Action action -> act(action);
             case PullRequestStep.Comment(var note) -> done(() -> comment(note));
+            case PullRequestStep.SetDraft(var draft) -> {
+                forge.setDraft(pull().number(), draft);
+                yield result(it -> it.draft = draft ? true : null);
+            }
             case PullRequestStep.Withdraw(var reason) ->
                 done(() -> parts.writer().recordWithdrawal(change, reason));
             case PullRequestStep.WithdrawGroup(var reason) ->
@@ -140,7 +144,8 @@ final class PullRequestPerformer {
                 branch.name(),
                 context.settings().repository().getSpec().baseBranch,
                 text().title(),
-                text().description(context.settings().roster())));
+                text().description(context.settings().roster()),
+                change.getSpec().stillDraft()));
         return pull().own() && pull().body().startsWith(text().marker().strip())
                 ? Reply.DONE
                 : new Reply.Denied("somebody else opened it, or it belongs to a deleted change of the same name");
@@ -160,6 +165,7 @@ final class PullRequestPerformer {
         status.branch = onSource ? null : pull().head();
         status.url = pull.map(Forge.PullRequest::url).orElse(null);
         status.state = PullRequestState.Open;
+        status.draft = (!onSource && pull().draft() && seen.isOfDraft()) ? true : null;
     }
 
     private void comment(String note) {

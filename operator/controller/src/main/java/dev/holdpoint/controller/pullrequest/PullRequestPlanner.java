@@ -174,6 +174,7 @@ record PullRequestPlanner(
     private ChangeSpec spec(String stack, PullRequestSource source, Optional<CommentCommand.Plan> command) {
         ChangeSpec spec = SourceChanges.spec(subject.discussion(), stack);
         spec.source.pullRequest = source;
+        spec.draft = isDraft() ? true : null;
         boolean byAgent = subject.split()
                 || subject.failed().isPresent()
                 || subject.pull().authorIsBot()
@@ -197,6 +198,14 @@ record PullRequestPlanner(
                 .ifPresent(last -> spec.intent = last.getSpec().intent);
 
         return spec;
+    }
+
+    /** Unless all its stacks allow drafts, a draft pull request gets ordinary changes. */
+    private boolean isDraft() {
+        return subject.split()
+                ? subject.context().change().getSpec().stillDraft()
+                : subject.pull().draft()
+                        && selection.stacks().stream().allMatch(it -> it.stack().spec().drafts != null);
     }
 
     private static boolean isOpen(InfrastructureChange change) {

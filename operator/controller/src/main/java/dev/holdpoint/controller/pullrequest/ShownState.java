@@ -16,7 +16,7 @@ import java.util.Set;
 /** Describes all that a change's pull request depends on, so that an unchanged one need not be read again. */
 final class ShownState {
     private static final Set<Phase> AT_REST =
-            EnumSet.of(Phase.AwaitingApproval, Phase.Refused, Phase.Rejected, Phase.Reviewed);
+            EnumSet.of(Phase.AwaitingApproval, Phase.Refused, Phase.Rejected, Phase.Reviewed, Phase.Drafted);
     private static final Set<Phase> RUNNING =
             EnumSet.of(Phase.Planning, Phase.AwaitingApproval, Phase.Approved, Phase.Applying);
     private static final int COMMENT_LIMIT = 65_536;

@@ -16,6 +16,8 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Comparator;
@@ -75,7 +77,11 @@ final class SourceChanges {
     static ChangeSpec spec(CommentCommands.Discussion discussion, String stack) {
         Forge.PullRequest pull = discussion.pull();
         ChangeSpec spec = new ChangeSpec();
-        spec.title = Excerpt.marked(pull.title().isBlank() ? "Pull request " + pull.number() : pull.title(), MAX_TITLE);
+        // The title outlives the draft, in the change's commit.
+        String title = pull.draft()
+                ? pull.title().replaceFirst("(?i)^(wip:|\\[wip]|draft:|\\[draft]|\\(draft\\))\\s*", "")
+                : pull.title();
+        spec.title = Excerpt.marked(title.isBlank() ? "Pull request " + pull.number() : title, MAX_TITLE);
         spec.reasoning = Excerpt.marked((pull.url() + "\n\n" + pull.body()).strip(), MAX_REASONING);
         spec.stacks = List.of(stack);
         spec.requester = discussion.account(pull.author()).userName();
@@ -127,5 +133,11 @@ final class SourceChanges {
         change.getMetadata().setLabels(Map.of(LABEL, label(context, source.number)));
         change.setSpec(spec);
         client.resource(change).create();
+    }
+
+    void markReady(InfrastructureChange change) {
+        if (change.getSpec().stillDraft()) {
+            client.resource(change).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"draft\": false}}");
+        }
     }
 }

@@ -92,7 +92,10 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
                 .flatMap(it -> it.getStatus().findings.stream())
                 .limit(MAX_FINDINGS)
                 .toList();
-        return new Report(entries, findings, waiting(entries, current));
+        return new Report(
+                entries,
+                findings,
+                waiting(entries, current, context.change().getSpec().stillDraft()));
     }
 
     /** A stack that cannot be planned before its upstreams are applied needs nothing from the requester. */
@@ -104,14 +107,22 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
                                 .anyMatch(it -> it.stack().equals(ChangeGroup.stack(member)) && it.isDeferred());
     }
 
-    private static Hold waiting(List<MemberStatus> entries, List<InfrastructureChange> current) {
+    private static Hold waiting(List<MemberStatus> entries, List<InfrastructureChange> current, boolean draft) {
         String overview = "planned for " + entries.size() + " stacks, each in a change of its own: "
                 + entries.stream()
                         .map(it -> it.stack + " (" + Objects.requireNonNullElse(it.phase, Phase.Pending) + ")")
                         .collect(Collectors.joining(", "));
+        if (draft
+                && !current.isEmpty()
+                && entries.stream().allMatch(it -> it.phase == Phase.Drafted || it.phase == Phase.Refused)
+                && current.stream().allMatch(it -> it.getStatus().phase == Phase.Drafted)) {
+            return new Hold(
+                    overview + ". Nobody is asked to review the draft until it is marked ready", Actor.REQUESTER);
+        }
         return MOST_URGENT.stream()
                 .flatMap(actor -> current.stream()
-                        .filter(it -> actor.word().equals(it.getStatus().nextActor))
+                        .filter(it -> it.getStatus().phase != Phase.Drafted
+                                && actor.word().equals(it.getStatus().nextActor))
                         .map(it -> new Hold(
                                 overview + ". " + ChangeGroup.stack(it) + ": " + it.getStatus().message, actor)))
                 .findFirst()

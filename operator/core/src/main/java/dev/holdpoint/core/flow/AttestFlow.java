@@ -15,7 +15,7 @@ public final class AttestFlow {
     /** Decides the one next step. */
     public static FlowDecision<AttestStep> decide(AttestSnapshot seen) {
         return switch (seen.stage()) {
-            case NEW, PENDING, OPEN, PLANNING, REVIEWED -> early(seen);
+            case NEW, PENDING, OPEN, PLANNING, REVIEWED, DRAFTED -> early(seen);
             case REFUSED -> seen.granted() ? early(seen) : refused(seen);
             case REJECTED -> seen.granted() ? early(seen) : attested(seen);
             case AWAITING_APPROVAL -> attested(seen);

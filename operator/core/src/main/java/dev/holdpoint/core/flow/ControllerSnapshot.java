@@ -44,6 +44,7 @@ import java.util.Optional;
  * @param unplannedMembers the other stacks of a split change that have no plan yet, if this change's commit is on no branch
  * @param turn the change's turn in the plan queue
  * @param mode whether the stack only observes
+ * @param draft whether the change is a draft
  */
 public record ControllerSnapshot(
         FlowPhase stage,
@@ -78,4 +79,5 @@ public record ControllerSnapshot(
         LazyFact<Optional<Hold>> missingPermission,
         LazyFact<List<String>> unplannedMembers,
         QueueTurn turn,
-        StackMode mode) {}
+        StackMode mode,
+        DraftState draft) {}

@@ -60,8 +60,17 @@ final class EndFlow {
             case FAILED ->
                 seen.failure()
                         .orElse("the apply run failed; " + seen.requested().planAgain());
-            case NEW, PENDING, OPEN, PLANNING, REFUSED, AWAITING_APPROVAL, REJECTED, APPROVED, APPLYING, REVIEWED ->
-                "ended";
+            case NEW,
+                    PENDING,
+                    OPEN,
+                    PLANNING,
+                    REFUSED,
+                    AWAITING_APPROVAL,
+                    REJECTED,
+                    APPROVED,
+                    APPLYING,
+                    REVIEWED,
+                    DRAFTED -> "ended";
         };
     }
 }

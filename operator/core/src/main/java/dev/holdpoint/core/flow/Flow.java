@@ -41,6 +41,7 @@ public final class Flow {
             case REFUSED -> early(seen, now, Flow::refused);
             case AWAITING_APPROVAL -> early(seen, now, Flow::awaiting);
             case REVIEWED -> early(seen, now, ObserveFlow::reviewed);
+            case DRAFTED -> early(seen, now, DraftFlow::drafted);
             case REJECTED -> early(seen, now, Flow::rejected);
             case APPROVED -> early(seen, now, Flow::approved);
             case APPLYING -> decision(new Step.Wait(), "the apply run holds the lock", Actor.HOLDPOINT);
@@ -85,6 +86,9 @@ public final class Flow {
     }
 
     static String expired(ControllerSnapshot seen) {
+        if (seen.draft() == DraftState.DRAFT) {
+            return DraftFlow.EXPIRED;
+        }
         return seen.mode() == StackMode.OBSERVE
                 ? ObserveFlow.EXPIRED
                 : "expired: it was not approved and applied in time";
@@ -146,11 +150,16 @@ public final class Flow {
         if (seen.source() instanceof SourceStatus.Unbuilt) {
             return decision(new Step.BeginPlanning(seen.round() + 1), "the edits have changed", Actor.HOLDPOINT);
         }
-        if (seen.mode() == StackMode.OBSERVE) {
-            return ObserveFlow.stays(seen, ObserveFlow.REFUSED, Actor.REQUESTER);
-        }
-        String better = seen.requested().revise();
-        return newRound(seen, "refused; " + better + ", or withdraw", Actor.REQUESTER);
+        String refused = "refused; " + seen.requested().revise() + ", or withdraw";
+        return switch (seen.draft()) {
+            case DRAFT -> DraftFlow.stays(seen, refused);
+            // The draft's findings may lack their details, and the ledger has closed its round.
+            case MARKED_READY -> decision(new Step.BeginPlanning(seen.round() + 1), DraftFlow.READY, Actor.HOLDPOINT);
+            case NONE ->
+                seen.mode() == StackMode.OBSERVE
+                        ? ObserveFlow.stays(seen, ObserveFlow.REFUSED, Actor.REQUESTER)
+                        : newRound(seen, refused, Actor.REQUESTER);
+        };
     }
 
     private static FlowDecision<Step> awaiting(ControllerSnapshot seen) {

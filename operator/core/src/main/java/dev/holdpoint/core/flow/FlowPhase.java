@@ -17,14 +17,24 @@ public enum FlowPhase {
     SUPERSEDED,
     EXPIRED,
     REVIEWED,
-    MERGED;
+    MERGED,
+    DRAFTED;
 
     /** True when no edge leads on from here. */
     public boolean isEnd() {
         return switch (this) {
             case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED -> true;
-            case NEW, PENDING, OPEN, PLANNING, REFUSED, AWAITING_APPROVAL, APPROVED, REJECTED, APPLYING, REVIEWED ->
-                false;
+            case NEW,
+                    PENDING,
+                    OPEN,
+                    PLANNING,
+                    REFUSED,
+                    AWAITING_APPROVAL,
+                    APPROVED,
+                    REJECTED,
+                    APPLYING,
+                    REVIEWED,
+                    DRAFTED -> false;
         };
     }
 }

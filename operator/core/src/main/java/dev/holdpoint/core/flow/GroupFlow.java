@@ -165,7 +165,7 @@ public record GroupFlow(List<GroupMember> members) {
 
     private static Actor actor(Progress progress) {
         return switch (progress) {
-            case UNPLANNABLE, FAILED, STOPPED -> Actor.REQUESTER;
+            case UNPLANNABLE, DRAFTED, FAILED, STOPPED -> Actor.REQUESTER;
             case UNAPPROVED -> Actor.APPROVERS;
             case PLANNING, APPROVED, DELAYED, STARTING, APPLYING, APPLIED, REVIEWED -> Actor.HOLDPOINT;
         };

@@ -34,6 +34,7 @@ public record GroupMember(
         PLANNING("being planned"),
         /** The engine made no plan, which may be for lack of an upstream stack's new output. */
         UNPLANNABLE("cannot be planned"),
+        DRAFTED("a draft"),
         UNAPPROVED("waiting for approval"),
         APPROVED("approved"),
         /** Approved, and waiting for a reason of its own, such as an apply window. */

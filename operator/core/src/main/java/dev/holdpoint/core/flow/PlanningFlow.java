@@ -24,7 +24,9 @@ final class PlanningFlow {
         }
         FlowDecision<Step> decision = alone(seen);
         // The comment shows either a round's review or the findings that left it without one.
-        return seen.reported() && decision.step() instanceof Step.Refuse(var findings) && !findings.isEmpty()
+        return (seen.reported() || seen.draft() == DraftState.MARKED_READY)
+                        && decision.step() instanceof Step.Refuse(var findings)
+                        && !findings.isEmpty()
                 ? decision(new Step.BeginPlanning(seen.round() + 1), decision.because(), Actor.HOLDPOINT)
                 : decision;
     }
@@ -193,6 +195,9 @@ final class PlanningFlow {
                         "refused by " + refused.findings() + (refused.findings() == 1 ? " rule" : " rules"),
                         Actor.REQUESTER);
             case Judgement.HeldElsewhere held -> refuse(held.findings());
+            case Judgement.Asks asks
+            when seen.draft() == DraftState.DRAFT ->
+                decision(new Step.MarkDrafted(), DraftFlow.DRAFTED, Actor.REQUESTER);
             case Judgement.Asks asks
             when seen.mode() == StackMode.OBSERVE ->
                 decision(new Step.MarkReviewed(), ObserveFlow.REVIEWED, Actor.NOBODY);

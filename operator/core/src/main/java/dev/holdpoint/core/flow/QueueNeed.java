@@ -30,6 +30,7 @@ public enum QueueNeed {
             case Step.Wait wait -> waiting(seen);
             case Step.MarkAwaitingApproval mark -> LEAVE;
             case Step.MarkReviewed mark -> LEAVE;
+            case Step.MarkDrafted mark -> LEAVE;
             case Step.Refuse refuse -> LEAVE;
             case Step.FollowMembers follow -> LEAVE;
             case Step.AwaitPermission wait -> LEAVE;

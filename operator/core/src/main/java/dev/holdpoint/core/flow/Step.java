@@ -40,6 +40,9 @@ public sealed interface Step {
     /** Say in the status that the review is published as advice. */
     record MarkReviewed() implements Step {}
 
+    /** Say in the status that the draft has its plan. */
+    record MarkDrafted() implements Step {}
+
     /** Refuse, with findings that say what to do instead. */
     record Refuse(List<Objection> findings) implements Step {}
 

@@ -37,7 +37,7 @@ public final class Capabilities {
         try {
             Optional<Declarations> before = baseline.map(tree -> load(tree, how));
             Declarations now = load(after, how);
-            List<ScanFinding> found = new ArrayList<>(compare(before, now));
+            List<ScanFinding> found = new ArrayList<>(compare(before, now, SOURCES));
             SecretChanges.between(baseline, Optional.of(after), how).stream()
                     .filter(SecretChanges::isAboutUse)
                     .forEach(it ->
@@ -51,7 +51,7 @@ public final class Capabilities {
         }
     }
 
-    private static Declarations load(Tree tree, Loading how) {
+    static Declarations load(Tree tree, Loading how) {
         LoadedTree loaded = new LoadedTree(tree, how);
         if (!loaded.isWhole() || loaded.calls().size() >= EngineSnapshot.MOST_MODULES) {
             throw new Undecidable("the configuration or its baseline cannot be read");
@@ -66,20 +66,26 @@ public final class Capabilities {
     }
 
     /** Each of the two comparisons can prove that a capability is unchanged. */
-    private static List<ScanFinding> compare(Optional<Declarations> before, Declarations after) {
-        List<ScanFinding> asWritten = compare(before, after, SymbolicReferences.Precision.RESOURCE);
+    static List<ScanFinding> compare(
+            Optional<Declarations> before, Declarations after, List<CapabilitySource> sources) {
+        List<ScanFinding> asWritten = compare(before, after, sources, SymbolicReferences.Precision.RESOURCE);
         return asWritten.isEmpty() || before.isEmpty()
                 ? asWritten
                 : asWritten.stream()
-                        .filter(new HashSet<>(compare(before, after, SymbolicReferences.Precision.VALUE))::contains)
+                        .filter(
+                                new HashSet<>(compare(before, after, sources, SymbolicReferences.Precision.VALUE))
+                                        ::contains)
                         .toList();
     }
 
     private static List<ScanFinding> compare(
-            Optional<Declarations> before, Declarations after, SymbolicReferences.Precision precision) {
+            Optional<Declarations> before,
+            Declarations after,
+            List<CapabilitySource> sources,
+            SymbolicReferences.Precision precision) {
         List<Capability> old =
-                before.map(it -> of(new DataFlow(it, it, precision))).orElse(List.of());
-        List<Capability> now = of(new DataFlow(after, before.orElse(after), precision));
+                before.map(it -> of(new DataFlow(it, it, precision), sources)).orElse(List.of());
+        List<Capability> now = of(new DataFlow(after, before.orElse(after), precision), sources);
         Set<String> anywhere = old.stream().map(Capability::digest).collect(Collectors.toSet());
         Map<String, Set<String>> reviewed = digests(old);
         Map<String, Set<String>> kept = digests(now);
@@ -106,8 +112,8 @@ public final class Capabilities {
         return !one.digest().equals(BlockCapabilities.DEFAULTS.digest());
     }
 
-    private static List<Capability> of(DataFlow flow) {
-        return SOURCES.stream().flatMap(source -> source.of(flow).stream()).toList();
+    private static List<Capability> of(DataFlow flow, List<CapabilitySource> sources) {
+        return sources.stream().flatMap(source -> source.of(flow).stream()).toList();
     }
 
     private static Map<String, Set<String>> digests(List<Capability> all) {

@@ -65,4 +65,9 @@ public final class CommandText {
         lines.add(line.toString());
         return lines;
     }
+
+    /** The command with which a requester hands a draft to reviewers. */
+    public static String ready(String change) {
+        return "holdpoint ready " + change;
+    }
 }

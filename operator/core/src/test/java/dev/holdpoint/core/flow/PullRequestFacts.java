@@ -28,7 +28,9 @@ record PullRequestFacts(Map<String, String> facts) {
                         is("partial"),
                         is("observed"),
                         is("uninvited"),
-                        is("outdated")),
+                        is("outdated"),
+                        is("draft"),
+                        is("marked")),
                 kind(),
                 !is("new"),
                 pull(7, "pull"),
@@ -89,7 +91,8 @@ record PullRequestFacts(Map<String, String> facts) {
                                 !is("pushed"),
                                 it.equals("applying"),
                                 it.equals("ended"),
-                                reasons("withdrawal")))),
+                                reasons("withdrawal"),
+                                value("drafts", IntakeSnapshot.Drafts.NONE)))),
                 command());
     }
 

@@ -98,7 +98,8 @@ final class Transcript {
                     case "outside" -> new QueueTurn.Outside();
                     default -> new QueueTurn.Waiting(Integer.parseInt(f.get("position")));
                 },
-                mode(f));
+                mode(f),
+                DraftState.valueOf(f.getOrDefault("draft", "NONE")));
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {

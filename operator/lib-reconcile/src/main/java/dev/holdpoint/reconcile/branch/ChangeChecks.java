@@ -54,7 +54,7 @@ final class ChangeChecks {
         }
         if (baselines.isOutdated(context, diff.base(), context.baseHead())) {
             return Found.only(
-                    new SourceStatus.Moved("another change was applied to the stack since this one was made"));
+                    new SourceStatus.Moved("another change was applied to the stack since this one was made", true));
         }
         List<Objection> findings = new ArrayList<>(judge(context, diff));
         findings.addAll(RequesterChecks.strangers(context, ready.emails()));

@@ -141,6 +141,8 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
             case Pending, Open, Planning -> withdrawn ? Progress.STOPPED : Progress.PLANNING;
             case AwaitingApproval -> withdrawn ? Progress.STOPPED : approval(status);
             case Refused -> !withdrawn && isEngineError(status) ? Progress.UNPLANNABLE : Progress.STOPPED;
+            case Drafted ->
+                withdrawn ? Progress.STOPPED : change.getSpec().stillDraft() ? Progress.DRAFTED : Progress.PLANNING;
             case Approved -> Progress.STARTING;
             case Applying -> Progress.APPLYING;
             case Applied -> Progress.APPLIED;

@@ -107,6 +107,9 @@ public final class ParentChanges {
         if (parent.isEmpty()) {
             return Optional.of(name + " has ended, was refused or was deleted");
         }
+        if (parent.get().getSpec().stillDraft()) {
+            return Optional.of(name + " is a draft");
+        }
         Set<String> named = authors(claimed);
         return describe(context, parent.get(), source.commit)
                         .filter(real -> real.requester.equals(claimed.requester) && named.containsAll(real.authors))

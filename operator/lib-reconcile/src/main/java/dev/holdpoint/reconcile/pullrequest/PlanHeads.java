@@ -134,7 +134,11 @@ public final class PlanHeads {
                 .toList();
         Map<Integer, List<InfrastructureChange>> bySequence =
                 all.stream().collect(Collectors.groupingBy(other -> other.getSpec().source.pullRequest.sequence));
-        return !hasDeletedChange(source, all)
+        // An approval of a commit that showed a draft may have been given to that draft.
+        return all.stream()
+                        .noneMatch(other -> other.getSpec().draft != null
+                                && other.getSpec().source.pullRequest.commit.equals(source.commit))
+                && !hasDeletedChange(source, all)
                 && IntStream.range(1, source.sequence)
                         .mapToObj(bySequence::get)
                         .allMatch(

@@ -61,6 +61,9 @@ public final class RoundJudge {
     /** Whether the branch shows the reviewers exactly what follows from the sources. */
     public PreviewCheck compare(
             ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan, Preview preview) {
+        if (context.change().getSpec().stillDraft()) {
+            return new PreviewCheck.Differs("the change is a draft, and it was put before the reviewers all the same");
+        }
         if (preview.derived().verdict() instanceof Verdict.Refused refused) {
             return new PreviewCheck.Differs("the verdict refuses this plan ("
                     + refused.findings().getFirst().rule() + "), and it was put before the reviewers all the same");

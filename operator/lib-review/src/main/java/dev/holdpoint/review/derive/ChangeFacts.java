@@ -28,4 +28,5 @@ public record ChangeFacts(
         List<String> replace,
         String base,
         String changeCommit,
-        String branch) {}
+        String branch,
+        boolean draft) {}

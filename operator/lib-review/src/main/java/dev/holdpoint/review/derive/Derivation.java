@@ -1,6 +1,7 @@
 package dev.holdpoint.review.derive;
 
 import dev.holdpoint.api.DriftReport;
+import dev.holdpoint.api.InventorySpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.RegisteredState;
@@ -22,6 +23,9 @@ public interface Derivation {
 
     /** The drifted resources of a plan, redacted. Throws {@code Stalled} if the plan is unreadable or incomplete. */
     DriftReport drift(PlanDrift plan, List<PolicySpec> policies);
+
+    /** The resources of a state, redacted; without ids and names if the secrets are not known. Throws {@code Stalled} if it is unreadable. */
+    InventorySpec inventory(byte[] state, SettingsInForce settings, Optional<Set<String>> secrets);
 
     /** Takes out of an engine's words what is known to be secret; of words that cannot be judged nothing is left. */
     UnaryOperator<String> scrub(KnownSecrets known);

@@ -4,6 +4,7 @@ import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
+import dev.holdpoint.core.plan.StateValues;
 import dev.holdpoint.core.plan.Value;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,9 @@ public interface Formats {
 
     /** A state, as {@code state pull} prints it. */
     StateReading state(byte[] json);
+
+    /** The same with its values; empty if it cannot be read. */
+    Optional<StateValues> stateValues(byte[] json);
 
     /**
      * What the plan file holds besides the plan.

@@ -1,6 +1,7 @@
 package dev.holdpoint.review.derive;
 
 import dev.holdpoint.api.DriftReport;
+import dev.holdpoint.api.InventorySpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.ApprovalStatement;
@@ -25,16 +26,20 @@ import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.StateFacts;
 import dev.holdpoint.ports.PlanBundle;
+import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.review.text.CompleteDiff;
 import dev.holdpoint.review.text.DataLoss;
 import dev.holdpoint.review.text.PlanSummary;
 import dev.holdpoint.review.text.PublishedPlan;
+import dev.holdpoint.review.text.RedactedInventory;
 import dev.holdpoint.review.text.Redactor;
 import dev.holdpoint.review.text.Review;
 import dev.holdpoint.review.text.ReviewModel;
 import dev.holdpoint.review.text.SecretParts;
 import dev.holdpoint.review.text.Subject;
+import dev.holdpoint.review.text.ValuelessReview;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -108,6 +113,19 @@ public final class PlanDerivation implements Derivation {
     @Override
     public DriftReport drift(PlanDrift plan, List<PolicySpec> policies) {
         return plan.report(formats, catalog(policies));
+    }
+
+    @Override
+    public InventorySpec inventory(byte[] state, SettingsInForce settings, Optional<Set<String>> secrets) {
+        return new RedactedInventory(
+                        formats.stateValues(state).orElseThrow(() -> new Stalled("the stack's state cannot be read")),
+                        EffectivePolicies.of(
+                                Optional.of(settings.stack().getSpec()),
+                                settings.policySpecs(),
+                                settings.guardSpecs(),
+                                catalog),
+                        secrets)
+                .spec();
     }
 
     @Override
@@ -260,6 +278,16 @@ public final class PlanDerivation implements Derivation {
                 Optional.of(subject),
                 place,
                 remarks);
+        if (change.draft()) {
+            model = model.asDraft();
+            List<String> reads = StaticScan.newReads(
+                    evidence.baseTree(),
+                    evidence.tree(),
+                    evidence.settings().stack().getSpec());
+            if (!reads.isEmpty()) {
+                return withoutValues(new ValuelessReview(model, reads), quorum);
+            }
+        }
         Review.Published review =
                 Review.published(model.on(evidence.settings().stack().getSpec()));
 
@@ -268,7 +296,7 @@ public final class PlanDerivation implements Derivation {
         return new Derived(
                 verdict,
                 quorum,
-                standing.covering().map(SignedAutoApprovalRule::cover),
+                standing.covering().filter(any -> !change.draft()).map(SignedAutoApprovalRule::cover),
                 new ApprovalStatement.Actions(
                         counts.create(),
                         counts.update(),
@@ -285,5 +313,24 @@ public final class PlanDerivation implements Derivation {
                         .filter(lift -> redactor.address(lift.address()).equals(lift.address()))
                         .toList(),
                 attachments);
+    }
+
+    private static Derived withoutValues(ValuelessReview review, Quorum quorum) {
+        EffectCounts counts = EffectCounts.of(review.model().seen().plan());
+        return new Derived(
+                review.verdict(),
+                quorum,
+                Optional.empty(),
+                new ApprovalStatement.Actions(
+                        counts.create(),
+                        counts.update(),
+                        counts.replace(),
+                        counts.delete(),
+                        counts.forget(),
+                        List.of()),
+                Map.of(),
+                review.markdown().getBytes(StandardCharsets.UTF_8),
+                PlanSummary.withoutChanges(review.model()),
+                RecoveryNeeds.NONE);
     }
 }

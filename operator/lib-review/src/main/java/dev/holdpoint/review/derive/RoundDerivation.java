@@ -2,6 +2,7 @@ package dev.holdpoint.review.derive;
 
 import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InventorySpec;
 import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
@@ -141,6 +142,11 @@ public final class RoundDerivation {
         return derivation.drift(plan, policies);
     }
 
+    /** See {@link Derivation#inventory}. */
+    public InventorySpec inventory(byte[] state, SettingsInForce settings, Optional<Set<String>> secrets) {
+        return derivation.inventory(state, settings, secrets);
+    }
+
     /** See {@link Derivation#problem}. */
     public Optional<String> problem(PolicySpec policy) {
         return derivation.problem(policy);
@@ -175,7 +181,7 @@ public final class RoundDerivation {
         files.put(folder + "REVIEW.md", derived.review());
         files.put(folder + "plan.json", derived.planJson());
         derived.attachments().forEach((name, bytes) -> files.put(folder + name, bytes));
-        if (!sources.settings().observes()) {
+        if (!sources.settings().observes() && !sources.change().getSpec().stillDraft()) {
             files.put(folder + "APPROVE.txt", template.render());
         }
         return new Preview(derived, template, files);
@@ -213,7 +219,8 @@ public final class RoundDerivation {
                         ReplaceAddresses.of(change.getSpec().replace),
                         sources.base(),
                         sources.changeCommit(),
-                        branch(change)),
+                        branch(change),
+                        change.getSpec().stillDraft()),
                 sources.settings(),
                 lifts(sources),
                 background(sources),

@@ -5,6 +5,7 @@ import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
+import dev.holdpoint.core.plan.StateValues;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.review.derive.Formats;
@@ -84,5 +85,10 @@ public final class EngineFormats implements Formats {
             }
             case PlanFile.Opening.Refused(var why) -> new PlanFileReading.Refused(why);
         };
+    }
+
+    @Override
+    public Optional<StateValues> stateValues(byte[] json) {
+        return StateJson.values(json);
     }
 }

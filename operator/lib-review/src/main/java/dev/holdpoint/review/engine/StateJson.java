@@ -2,11 +2,14 @@ package dev.holdpoint.review.engine;
 
 import com.fasterxml.jackson.core.JsonParser;
 import dev.holdpoint.core.plan.Canonical;
+import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Marks;
+import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.RegisteredState;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.StateResource;
+import dev.holdpoint.core.plan.StateValues;
 import dev.holdpoint.core.plan.Value;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +30,20 @@ public final class StateJson {
     private final Map<String, StateResource> held = new HashMap<>();
     private final Set<String> secrets = new TreeSet<>();
 
+    private final List<String> outputs = new ArrayList<>();
+
+    /** Present if the values are wanted, which take much more memory than their digests. */
+    private Optional<List<PlannedAction>> values = Optional.empty();
+
     private StateJson() {}
+
+    static Optional<StateValues> values(byte[] bytes) {
+        StateJson reader = new StateJson();
+        reader.values = Optional.of(new ArrayList<>());
+        return JsonSource.read(bytes, reader::document).isPresent()
+                ? Optional.empty()
+                : reader.values.map(instances -> new StateValues(instances, reader.outputs, reader.secrets));
+    }
 
     /** Reads a state; bad input is a value with place and reason. */
     public static StateReading read(byte[] bytes) {
@@ -57,7 +73,11 @@ public final class StateJson {
                 case "version" -> version = number(json);
                 case "serial" -> serial = number(json);
                 case "lineage" -> lineage = JsonSource.text(json);
-                case "outputs" -> JsonSource.fields(json, output -> output(JsonSource.value(json)));
+                case "outputs" ->
+                    JsonSource.fields(json, output -> {
+                        outputs.add(output);
+                        output(JsonSource.value(json));
+                    });
                 case "resources" -> JsonSource.items(json, item -> resource(JsonSource.value(item)));
                 default -> json.skipChildren();
             }
@@ -108,6 +128,19 @@ public final class StateJson {
                     identity.ifPresent(one -> resources.put(address, one));
                 }
             }
+            values.filter(any -> !parts.containsKey("deposed"))
+                    .ifPresent(all -> all.add(new PlannedAction(
+                            base + key(parts.getOrDefault("index_key", Value.nothing())),
+                            Optional.empty(),
+                            ours ? PlannedAction.Mode.MANAGED : PlannedAction.Mode.DATA,
+                            text(fields, "type"),
+                            "",
+                            Effect.NOOP,
+                            false,
+                            "",
+                            parts.getOrDefault("attributes", Value.nothing()),
+                            Value.nothing(),
+                            List.of())));
             sensitive(parts);
         }
     }

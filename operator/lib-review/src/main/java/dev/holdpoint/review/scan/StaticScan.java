@@ -15,6 +15,7 @@ import dev.holdpoint.core.scan.ConfigurationScan;
 import dev.holdpoint.core.scan.EditedBlocks;
 import dev.holdpoint.core.scan.Loading;
 import dev.holdpoint.core.scan.ModulePackage;
+import dev.holdpoint.core.scan.NewReads;
 import dev.holdpoint.core.scan.OutsideUnitSource;
 import dev.holdpoint.core.scan.ProviderRequirement;
 import dev.holdpoint.core.scan.QuietChange;
@@ -210,6 +211,11 @@ public final class StaticScan {
     /** Why a change may not be planned with the stack's secrets; empty if it may, or if the stack has none. On a stack with capabilities, a person may allow such a change instead. */
     public static List<ScanFinding> secretChanges(Optional<Tree> before, Optional<Tree> after, StackSpec stack) {
         return stack.capabilities != null ? List.of() : SecretChanges.between(before, after, loading(stack));
+    }
+
+    /** See {@link NewReads#between}. */
+    public static List<String> newReads(Optional<Tree> baseline, Tree after, StackSpec stack) {
+        return NewReads.between(baseline, after, loading(stack));
     }
 
     /** What only whoever reads a change would notice. */

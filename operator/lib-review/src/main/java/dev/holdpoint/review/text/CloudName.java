@@ -23,18 +23,31 @@ final class CloudName {
 
     /** The name that the catalog states; otherwise the resource's usual name, if it has one, and its id. */
     static List<Value> of(ClassifiedChange one, Redactor redactor) {
-        // In an identity such as [metadata.namespace, metadata.name], the name says most.
-        Optional<Value> stated = first(
-                one,
-                one.facts().identity().stream()
-                        .sorted(Comparator.comparing(path -> !path.equals("name") && !path.endsWith(".name"))));
+        Optional<Value> stated = stated(one);
         if (stated.isPresent()) {
             return List.of(stated.get());
         }
-        Optional<Value> usual = first(one, Stream.concat(Stream.of("name"), LABELS.stream()));
-        return Stream.concat(usual.stream(), id(one, redactor).stream())
+
+        return Stream.concat(usual(one).stream(), id(one, redactor).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** The name alone, unredacted. */
+    static Optional<Value> name(ClassifiedChange one) {
+        return stated(one).or(() -> usual(one));
+    }
+
+    /** In an identity such as [metadata.namespace, metadata.name], the name says most. */
+    private static Optional<Value> stated(ClassifiedChange one) {
+        return first(
+                one,
+                one.facts().identity().stream()
+                        .sorted(Comparator.comparing(path -> !path.equals("name") && !path.endsWith(".name"))));
+    }
+
+    private static Optional<Value> usual(ClassifiedChange one) {
+        return first(one, Stream.concat(Stream.of("name"), LABELS.stream()));
     }
 
     /** Empty where the id would be masked, or can be the secret itself, as that of a {@code random_string} or a token is. */

@@ -117,6 +117,9 @@ public record GroupText(String marker, int followUp, String commit, List<Section
         if (count(Progress.PLANNING) > 0) {
             return has(StateText.WAITS_FOR_PERMISSION) ? StateText.WAITS_FOR_PERMISSION : "Planning";
         }
+        if (count(Progress.DRAFTED) > 0) {
+            return StateText.DRAFT;
+        }
         if (sections.stream()
                 .anyMatch(it -> it.member().progress() == Progress.UNAPPROVED
                         && !it.state().startsWith("Approved"))) {
@@ -192,6 +195,13 @@ public record GroupText(String marker, int followUp, String commit, List<Section
     }
 
     private String next() {
+        Optional<InfrastructureChange> draft = sections.stream()
+                .flatMap(it -> it.change().stream())
+                .filter(it -> it.getSpec().stillDraft())
+                .findFirst();
+        if (draft.isPresent()) {
+            return count(Progress.DRAFTED) > 0 ? new PullRequestText(draft.get()).howToMarkReady() : "";
+        }
         if (sections.stream().anyMatch(Section::isAdvice)) {
             return "";
         }

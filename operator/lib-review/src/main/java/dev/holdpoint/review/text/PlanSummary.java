@@ -35,6 +35,15 @@ public final class PlanSummary {
 
     /** The document, UTF-8, indented, with a line end. */
     public static byte[] of(ReviewModel model) {
+        return write(model, true);
+    }
+
+    /** The document of a {@link ValuelessReview}. It lacks the list {@code changes}. */
+    public static byte[] withoutChanges(ReviewModel model) {
+        return write(model, false);
+    }
+
+    private static byte[] write(ReviewModel model, boolean changes) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(out)) {
             json.useDefaultPrettyPrinter();
@@ -49,11 +58,13 @@ public final class PlanSummary {
             json.writeEndArray();
             json.writeStringField("tier", Sentences.word(model.verdict().tier().name()));
             VerdictJson.counts(json, EffectCounts.of(model.plan()));
-            json.writeArrayFieldStart("changes");
-            for (ClassifiedChange one : model.seen().classified()) {
-                change(json, one, model);
+            if (changes) {
+                json.writeArrayFieldStart("changes");
+                for (ClassifiedChange one : model.seen().classified()) {
+                    change(json, one, model);
+                }
+                json.writeEndArray();
             }
-            json.writeEndArray();
             json.writeArrayFieldStart("outputs");
             for (OutputChange output : model.plan().outputs()) {
                 json.writeStartObject();

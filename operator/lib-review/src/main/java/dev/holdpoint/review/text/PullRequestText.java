@@ -6,6 +6,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.text.ForgeReferences;
 import dev.holdpoint.ports.ChangeOrigin;
@@ -105,7 +106,8 @@ public final class PullRequestText {
         String top = marker()
                 + firstLine(fullReview, review.isPresent() && !state.hasEnded())
                 + state.branchRules()
-                + state.details();
+                + state.details()
+                + (status.phase == Phase.Drafted ? howToMarkReady() : "");
         String head = top + progress(note, review.isPresent(), diff, limit - top.length());
         if (review.isEmpty()) {
             return MarkdownCut.fit(
@@ -135,6 +137,20 @@ public final class PullRequestText {
                 : commit.map(id -> " · stack " + stack + " at " + id).orElse("") + " · round " + status.round;
         return "**" + (aboveReview ? state.summaryAboveReview() : summary()) + "**" + place + state.facts()
                 + (fullReview.isEmpty() ? "" : " · " + link(fullReview)) + "\n";
+    }
+
+    /** The paragraph on a planned draft. */
+    String howToMarkReady() {
+        PullRequestSource source = change.getSpec().source.pullRequest;
+        String start = "\nAn approval given now never counts. To call reviewers, ";
+        if (source != null && source.parent == null) {
+            return start + "mark #" + source.number + " as ready for review.\n";
+        }
+        String name = source == null
+                ? change.getMetadata().getNamespace() + "/"
+                        + change.getMetadata().getName()
+                : source.parent.namespace + "/" + source.parent.name;
+        return start + "the requester runs:\n\n" + MarkdownText.command(CommandText.ready(name));
     }
 
     static String link(String fullReview) {

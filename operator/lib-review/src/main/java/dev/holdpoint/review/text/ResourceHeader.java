@@ -29,7 +29,7 @@ final class ResourceHeader {
         return Excerpt.marked(MarkdownText.line(redactor.address(address)), LONGEST_ADDRESS);
     }
 
-    private static String what(ClassifiedChange one, ReviewModel model) {
+    static String what(ClassifiedChange one, ReviewModel model) {
         PlannedAction action = one.action();
         if (model.seen().onlyRefreshes() && action.managed()) {
             return action.effect() == Effect.DELETE ? "has been deleted" : "has changed";

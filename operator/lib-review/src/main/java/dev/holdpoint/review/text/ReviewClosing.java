@@ -42,6 +42,7 @@ final class ReviewClosing {
     static boolean canBeApproved(ReviewModel model) {
         return model.subject().isPresent()
                 && !model.advice()
+                && !model.draft()
                 && !(model.verdict() instanceof Verdict.Refused)
                 && (model.quorum().required() > 0 || model.standing().isPresent());
     }

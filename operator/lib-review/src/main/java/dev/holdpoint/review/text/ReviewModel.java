@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param remarks notes for the top of the review, such as who may approve
  * @param forgeReviews whether the pull request's review buttons count
  * @param advice whether the stack only observes, so that nobody is asked to approve
+ * @param draft whether the change is a draft, which nobody can approve
  */
 public record ReviewModel(
         CheckInput seen,
@@ -35,7 +36,8 @@ public record ReviewModel(
         String place,
         List<String> remarks,
         boolean forgeReviews,
-        boolean advice) {
+        boolean advice,
+        boolean draft) {
     public ReviewModel {
         remarks = List.copyOf(remarks);
     }
@@ -50,14 +52,20 @@ public record ReviewModel(
             Optional<Subject> subject,
             String place,
             List<String> remarks) {
-        this(seen, verdict, quorum, standing, redactor, subject, place, remarks, false, false);
+        this(seen, verdict, quorum, standing, redactor, subject, place, remarks, false, false, false);
     }
 
     /** The same, with the stack's choice of how people approve. */
     public ReviewModel on(StackSpec stack) {
         boolean count = stack.forgeReviews == ForgeReviews.Count;
         return new ReviewModel(
-                seen, verdict, quorum, standing, redactor, subject, place, remarks, count, stack.observes());
+                seen, verdict, quorum, standing, redactor, subject, place, remarks, count, stack.observes(), draft);
+    }
+
+    /** The same for a draft. */
+    public ReviewModel asDraft() {
+        return new ReviewModel(
+                seen, verdict, quorum, standing, redactor, subject, place, remarks, forgeReviews, advice, true);
     }
 
     /** The remarks, and notes on guard entries that match nothing. */

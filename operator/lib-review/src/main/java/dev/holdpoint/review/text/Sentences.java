@@ -7,6 +7,7 @@ import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,11 +15,18 @@ import java.util.Optional;
 
 /** Sentences that the page and the terminal share. */
 public final class Sentences {
+    private static final String DRAFT = "Draft: ";
+
     private Sentences() {}
+
+    /** Whether a {@code REVIEW.md} has the headline of a draft. */
+    public static boolean isOfDraft(byte[] review) {
+        return new String(review, StandardCharsets.UTF_8).startsWith("## " + DRAFT);
+    }
 
     /** The first line: the verdict, and whether the stack is disposable. */
     public static String headline(ReviewModel model) {
-        return (model.advice() ? advice(model) : verdict(model))
+        return (model.advice() || model.draft() ? advice(model) : verdict(model))
                 + model.seen()
                         .terms()
                         .disposable()
@@ -28,7 +36,7 @@ public final class Sentences {
 
     private static String advice(ReviewModel model) {
         int required = model.quorum().required();
-        return "Advice: this plan would "
+        return (model.draft() ? DRAFT : "Advice: ") + "this plan would "
                 + (model.verdict() instanceof Verdict.Refused
                         ? "be refused."
                         : "need "

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 record StateText(ChangeStatus status) {
     static final String WAITS_FOR_RULES = "Approved, waiting for the branch rules";
     static final String WAITS_FOR_PERMISSION = "Waiting for permission to plan";
+    static final String DRAFT = "Planned as a draft";
     static final String NOT_MERGED = "Applied, not merged";
 
     /** How the attestor's messages start. */
@@ -79,6 +80,7 @@ record StateText(ChangeStatus status) {
             case AwaitingApproval, Approved -> needsApprovals() ? approvalsSoFar() : approved();
             case Refused -> isAdvice() ? "Would be refused" : "Refused";
             case Reviewed -> "Reviewed";
+            case Drafted -> DRAFT;
             case Merged -> "Merged";
             case Rejected -> "Rejected";
             case Applying -> "Applying";
@@ -114,7 +116,7 @@ record StateText(ChangeStatus status) {
             case Pending, Open, Planning, AwaitingApproval, Approved, Applying -> approvers();
             case Refused -> " · nothing will be applied";
             case Applied, Failed -> approvers() + serials();
-            case Rejected, Withdrawn, Superseded, Expired, Reviewed, Merged -> "";
+            case Rejected, Withdrawn, Superseded, Expired, Reviewed, Drafted, Merged -> "";
         };
     }
 
@@ -127,7 +129,7 @@ record StateText(ChangeStatus status) {
             case Pending, Open, Planning -> queued() + blocked();
             case Applying -> blocked();
             case AwaitingApproval, Approved -> (needsApprovals() ? blocked() : waiting()) + uncounted();
-            case Refused, Reviewed, Merged -> "";
+            case Refused, Reviewed, Drafted, Merged -> "";
             case Applied -> needsPerson() ? notMerged() : "";
             case Rejected, Withdrawn, Superseded, Expired -> quotedMessage();
             case Failed -> quotedMessage() + orphans();

@@ -29,6 +29,7 @@ class DataLossTest {
                 it.place(),
                 it.remarks(),
                 true,
+                false,
                 false);
     }
 

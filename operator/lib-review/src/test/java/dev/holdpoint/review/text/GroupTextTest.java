@@ -35,6 +35,7 @@ class GroupTextTest {
                 "Stack " + stack + " (production).",
                 all,
                 true,
+                false,
                 false));
         InfrastructureChange change = PullRequestTextTest.change(
                 stack, progress == Progress.APPLIED ? Phase.Applied : Phase.AwaitingApproval);

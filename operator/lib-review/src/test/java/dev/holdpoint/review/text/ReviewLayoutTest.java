@@ -75,6 +75,7 @@ class ReviewLayoutTest {
                 it.place(),
                 remarks,
                 true,
+                false,
                 false));
     }
 

@@ -65,7 +65,7 @@ class RulesPageTest {
         Pattern name = Pattern.compile(
                 "\"((?:base-rewritten|module-download|terragrunt-(?:dependency|unreadable|unsupported)|base-branch-unknown|configuration-wrong|not-this-stack|"
                         + "replace-address|plan-options|"
-                        + "(?:author|capability|edit|requester|tree|vote|voter|key|round|scan|source|tier)(?:-[a-z]+)+)(?=\")"
+                        + "(?:author|capability|draft|edit|requester|tree|vote|voter|key|round|scan|source|tier)(?:-[a-z]+)+)(?=\")"
                         + "|[a-z]+(?:-[a-z]+)+(?=: ))");
         Set<String> found = new TreeSet<>();
         for (Path sources : ProjectFolders.inEachModule("src/main/java")) {

@@ -126,9 +126,13 @@ public final class IntakeFlow {
         }
         boolean covered =
                 latestIs(it -> it.sameCommit() && it.withdrawals().stream().noneMatch(WithdrawalReason::isInterruption))
+                        && (seen.draft() || !latestIs(it -> it.drafts() == IntakeSnapshot.Drafts.ENDED))
                         && stacks.current().get();
         return covered
                 ? steps.takeIf(stacks.grouped(), Action.COMPLETE_GROUP)
+                        .takeIf(
+                                !seen.draft() && latestIs(it -> it.drafts() == IntakeSnapshot.Drafts.OPEN),
+                                Action.MARK_READY)
                         .takeIf(latestIs(Latest::abandoned), Action.REPEAT_STATUS)
                         .end(DONE)
                 : create(stacks, false);

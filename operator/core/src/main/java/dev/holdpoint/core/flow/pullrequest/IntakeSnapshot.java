@@ -7,6 +7,7 @@ import java.util.Optional;
 /**
  * The facts about a pull request that may need changes.
  *
+ * @param draft whether it is a draft; for a split change, whether that change is
  * @param latest its newest changes; empty if it has none
  */
 public record IntakeSnapshot(
@@ -94,5 +95,14 @@ public record IntakeSnapshot(
             boolean sameCommit,
             boolean applying,
             boolean abandoned,
-            List<WithdrawalReason> withdrawals) {}
+            List<WithdrawalReason> withdrawals,
+            Drafts drafts) {}
+
+    /** The drafts among the newest changes. */
+    public enum Drafts {
+        NONE,
+        OPEN,
+        /** At least one has expired or was withdrawn. */
+        ENDED
+    }
 }

@@ -9,6 +9,8 @@ public sealed interface IntakeStep {
         ANSWER_COMMANDS,
         /** Create the changes of a group that an interruption left out. */
         COMPLETE_GROUP,
+        /** Hand the drafts among the newest changes to reviewers. */
+        MARK_READY,
         /** Give the head the final status of the newest changes, which a commit such as a merge of the base branch lacks. */
         REPEAT_STATUS
     }

@@ -93,8 +93,13 @@ public final class PullRequestFlow {
             return conclusion.own();
         }
         return seen.pull().state() == PullState.OPEN
-                ? show()
+                ? markDraft().then(this::show)
                 : closed.withdraw(seen.pull()).end(Wait.IDLE);
+    }
+
+    /** Compares with Holdpoint's own mark and not with the forge's, because a person may make a draft to hold the apply. */
+    private Replies.Sequence<PullRequestStep> markDraft() {
+        return steps.takeIf(change.draft() != change.markedAsDraft(), new PullRequestStep.SetDraft(change.draft()));
     }
 
     /** A group is withdrawn as a whole. A parent withdraws its members itself, unless it was deleted or its settings are not in force. */
@@ -149,7 +154,10 @@ public final class PullRequestFlow {
         }
         Optional<String> moved = split.movedRef().get();
         if (moved.isEmpty()) {
-            return steps.take(Action.PLAN_MEMBERS).take(Action.READ_FEEDBACK).end(Wait.IDLE);
+            return markDraft()
+                    .take(Action.PLAN_MEMBERS)
+                    .take(Action.READ_FEEDBACK)
+                    .end(Wait.IDLE);
         }
         // Before the first apply, the controller builds the branch again.
         return split.started().get()

@@ -32,6 +32,7 @@ public record PullRequestSnapshot(
      * @param observed whether its stack only observes
      * @param uninvited whether it was refused because its requester may not ask at all
      * @param awaitsUpdate whether its apply waits for the branch to be up to date
+     * @param markedAsDraft whether Holdpoint has marked its own pull request as a draft
      */
     public record Change(
             FlowPhase phase,
@@ -39,7 +40,9 @@ public record PullRequestSnapshot(
             boolean partial,
             boolean observed,
             boolean uninvited,
-            boolean awaitsUpdate) {
+            boolean awaitsUpdate,
+            boolean draft,
+            boolean markedAsDraft) {
         boolean isAppliedInFull() {
             return phase == FlowPhase.APPLIED && !partial;
         }

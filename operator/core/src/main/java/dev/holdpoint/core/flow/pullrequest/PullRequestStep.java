@@ -46,6 +46,9 @@ public sealed interface PullRequestStep {
     /** Write the comment, with a note that may be empty, and the label. */
     record Comment(String note) implements PullRequestStep {}
 
+    /** Mark Holdpoint's own pull request as a draft, or as ready for review. */
+    record SetDraft(boolean draft) implements PullRequestStep {}
+
     /** Withdraw the change. An earlier reason is kept. */
     record Withdraw(WithdrawalReason reason) implements PullRequestStep {}
 

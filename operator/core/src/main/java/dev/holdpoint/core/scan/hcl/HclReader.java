@@ -98,6 +98,9 @@ public final class HclReader {
                 }
                 return new Body(attributes, blocks);
             }
+            if (cursor.atEnd()) {
+                throw cursor.bad("the file ends inside a block, so a } is missing");
+            }
             int line = cursor.line();
             String name = cursor.name("the name of an argument or of a block");
             cursor.skip();

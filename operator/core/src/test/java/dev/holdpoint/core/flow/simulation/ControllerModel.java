@@ -5,6 +5,7 @@ import static dev.holdpoint.core.flow.simulation.World.fact;
 import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.GroupFlow;
@@ -83,7 +84,8 @@ record ControllerModel(World world, Change change) {
                 fact(Optional.empty()),
                 fact(List.of()),
                 change.queued ? new QueueTurn.Granted() : new QueueTurn.Outside(),
-                StackMode.ENFORCE);
+                StackMode.ENFORCE,
+                DraftState.NONE);
     }
 
     private Optional<Hold> perform(Step step) {

@@ -58,7 +58,8 @@ final class IntakeModel {
                         it.isIn(head),
                         it.phase == FlowPhase.APPLYING || (it.phase == FlowPhase.APPLIED && it.updatesPull()),
                         it.isShown() && (it.phase != FlowPhase.APPLIED || it.partial),
-                        it.withdrawal.stream().toList()))),
+                        it.withdrawal.stream().toList(),
+                        IntakeSnapshot.Drafts.NONE))),
                 fact(
                         commands > latest.map(it -> it.commands).orElse(0)
                                 ? Optional.of(pull.commands.getLast())

@@ -38,7 +38,14 @@ final class PullRequestModel {
         head = change.pull == null ? null : change.pull.head;
         PullRequestSnapshot seen = new PullRequestSnapshot(
                 new PullRequestSnapshot.Change(
-                        change.phase, change.withdrawal, change.partial, false, false, change.awaitsUpdate),
+                        change.phase,
+                        change.withdrawal,
+                        change.partial,
+                        false,
+                        false,
+                        change.awaitsUpdate,
+                        false,
+                        false),
                 change.source == 0
                         ? new PullRequestKind.Proposed(false, false)
                         : new PullRequestKind.Source(false, PullRequestKind.Parent.NONE),
