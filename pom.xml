@@ -656,6 +656,8 @@
               <!-- Without a UTF-8 locale, as in a bare container, Java cannot name the files of some tests. -->
               <LC_ALL>C.UTF-8</LC_ALL>
             </environmentVariables>
+            <!-- With one of these, a command under test would use the real credential of the developer's coding agent. -->
+            <excludedEnvironmentVariables>HOLDPOINT_AGENT_KUBECONFIG,CLAUDECODE,CODEX_THREAD_ID,COPILOT_CLI,CURSOR_AGENT,GEMINI_CLI</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <holdpoint.root>${maven.multiModuleProjectDirectory}</holdpoint.root>
               <holdpoint.fast>${holdpoint.fast}</holdpoint.fast>

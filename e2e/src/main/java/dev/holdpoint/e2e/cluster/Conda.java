@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,16 @@ public final class Conda {
      * @return the folder of the environment
      */
     public Path install(String name, String version, Cache cache, Progress progress) {
+        // These are Go programs that need the C library at most; Gitea uses the git of the machine.
+        return install(name, version, List.of("--no-deps", name + "==" + version), cache, progress);
+    }
+
+    /** The same for a package that needs its dependencies. The version may be a prefix. */
+    public Path installWithDependencies(String name, String version, Cache cache, Progress progress) {
+        return install(name, version, List.of(name + "=" + version), cache, progress);
+    }
+
+    private Path install(String name, String version, List<String> request, Cache cache, Progress progress) {
         Path folder = cache.folder("tools", "conda");
         Path environment = folder.resolve(name + "-" + version);
         // An environment cannot be moved after its installation, so a marker file says that it is complete.
@@ -58,7 +69,7 @@ public final class Conda {
                         if (!Files.exists(complete)) {
                             progress.step(
                                     "installing " + name + " " + version + " from conda-forge",
-                                    () -> create(environment, name + "==" + version));
+                                    () -> create(environment, request));
                             TextFile.write(complete, "");
                         }
                     });
@@ -66,26 +77,23 @@ public final class Conda {
         return environment;
     }
 
-    private void create(Path environment, String spec) {
+    private void create(Path environment, List<String> request) {
         FileTree.delete(environment);
-        // These are Go programs that need the C library at most; Gitea uses the git of the machine.
-        Command.Result result = Command.of(
-                        client.toString(),
-                        "create",
-                        "--yes",
-                        "--quiet",
-                        "--prefix",
-                        environment.toString(),
-                        "--override-channels",
-                        "--channel",
-                        "conda-forge",
-                        "--no-deps",
-                        spec)
-                .within(INSTALL_LIMIT)
-                .attempt();
+        List<String> words = new ArrayList<>(List.of(
+                client.toString(),
+                "create",
+                "--yes",
+                "--quiet",
+                "--prefix",
+                environment.toString(),
+                "--override-channels",
+                "--channel",
+                "conda-forge"));
+        words.addAll(request);
+        Command.Result result = Command.of(words).within(INSTALL_LIMIT).attempt();
         if (!result.ok()) {
             throw new ClusterTrouble(
-                    client + " could not install " + spec + " from conda-forge: "
+                    client + " could not install " + request.getLast() + " from conda-forge: "
                             + result.output().strip(),
                     "Check that conda.anaconda.org is reachable and run the command again, or set HOLDPOINT_TOOLS=go"
                             + " to build the tools from Go modules (all but Gitea).");

@@ -3,13 +3,15 @@ package dev.holdpoint.cli;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** Selects the cluster as kubectl does. */
+/** Selects the cluster as kubectl does, except that a coding agent gets its own credential. */
 public final class ClusterOptions {
     private static final Pattern STACK = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?");
 
@@ -19,23 +21,51 @@ public final class ClusterOptions {
     @Option(names = "--context", paramLabel = "NAME", description = "kubeconfig context (default: the current one)")
     private String context;
 
+    private final AgentCredential credential;
+    private final boolean agent;
+
+    public ClusterOptions() {
+        this(AgentCredential.ofProcess(), false);
+    }
+
+    ClusterOptions(AgentCredential credential, boolean onlyForAgents) {
+        this.credential = credential;
+        this.agent = onlyForAgents || credential.insideAgent();
+    }
+
+    /** For a command that only agents run, whatever their environment says. */
+    public static ClusterOptions forAgent() {
+        return new ClusterOptions(AgentCredential.ofProcess(), true);
+    }
+
     public StateClient connect() {
         return new StateClient(client());
     }
 
     /** A client for the selected cluster, which the caller closes. */
     public KubernetesClient client() {
-        SelectedKubeconfig selected = read();
-        if (selected.context().isEmpty() && (kubeconfig != null || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
+        Path file = file();
+        SelectedKubeconfig selected = read(file);
+        if (selected.context().isEmpty() && (file != null || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
             throw new UserError(
-                    Exit.BAD_INPUT, "no cluster is selected; set KUBECONFIG, or pass --kubeconfig or --context");
+                    Exit.BAD_INPUT,
+                    "no cluster is selected; "
+                            + (agent
+                                    ? "ask the user to " + AgentCredential.HOW_TO_RECORD
+                                            + ", or open an ordinary pull request"
+                                    : "set KUBECONFIG, or pass --kubeconfig or --context"));
         }
         return selected.client();
     }
 
     /** The same for a command that also works without a kubeconfig; the client then has no context. */
     public KubernetesClient clientOrUnconfigured() {
-        return kubeconfig == null ? read().client() : client();
+        return file() == null ? read(null).client() : client();
+    }
+
+    /** The same with the person's own kubeconfig, also inside an agent, to report what it allows. */
+    public KubernetesClient personsClient() {
+        return kubeconfig == null ? read(null).client() : client();
     }
 
     /** The options that were given, each after a space, for a printed {@code holdpoint} or {@code kubectl} command. */
@@ -47,8 +77,9 @@ public final class ClusterOptions {
     /** The flags that select the same cluster for Helm. */
     public List<String> helmFlags() {
         List<String> flags = new ArrayList<>();
-        if (kubeconfig != null) {
-            flags.add("--kubeconfig=" + kubeconfig);
+        Path file = file();
+        if (file != null) {
+            flags.add("--kubeconfig=" + file);
         }
         if (context != null) {
             flags.add("--kube-context=" + context);
@@ -56,11 +87,29 @@ public final class ClusterOptions {
         return flags;
     }
 
-    private SelectedKubeconfig read() {
-        SelectedKubeconfig selected = SelectedKubeconfig.read(kubeconfig, context);
+    /** Null for kubectl's default. An agent inherits {@code KUBECONFIG} from its person, so a recorded credential comes first. */
+    private Path file() {
+        if (kubeconfig != null || !agent) {
+            return kubeconfig;
+        }
+        Path file = credential.find(Path.of("")).orElse(null);
+        if (file != null && !Files.isReadable(file)) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "cannot read the agent's kubeconfig " + file + "; ask the user to "
+                            + AgentCredential.HOW_TO_RECORD);
+        }
+        return file;
+    }
+
+    private SelectedKubeconfig read(Path file) {
+        SelectedKubeconfig selected = SelectedKubeconfig.read(file, context);
         // The client falls back to the current context, which may be another cluster.
         if (context != null && selected.context().filter(context::equals).isEmpty()) {
-            throw new UserError(Exit.BAD_INPUT, "the kubeconfig has no context " + context);
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    (Objects.equals(file, kubeconfig) ? "the kubeconfig" : "the agent's kubeconfig " + file)
+                            + " has no context " + context);
         }
         return selected;
     }

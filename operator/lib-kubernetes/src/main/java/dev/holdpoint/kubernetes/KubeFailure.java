@@ -5,6 +5,7 @@ import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.SocketException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.List;
 import java.util.Objects;
@@ -56,6 +57,9 @@ public final class KubeFailure {
         // The JDK's client gives this one no words.
         if (causes.stream().anyMatch(ConnectException.class::isInstance)) {
             return "nothing answers at the address of the API server";
+        }
+        if (!causes.isEmpty() && causes.getLast() instanceof SocketException socket) {
+            return "the connection to the API server failed: " + socket.getMessage();
         }
         return causes.reversed().stream()
                 .map(Throwable::getMessage)

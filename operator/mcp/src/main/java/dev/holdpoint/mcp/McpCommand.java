@@ -33,7 +33,7 @@ public final class McpCommand implements Callable<Integer> {
     private final OutputStream out;
 
     @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
+    private ClusterOptions cluster = ClusterOptions.forAgent();
 
     @Option(names = "-C", paramLabel = "DIR", description = "a folder of the checkout (default: the current one)")
     private Path folder = Path.of(".");

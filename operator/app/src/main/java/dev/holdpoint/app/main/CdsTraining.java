@@ -2,7 +2,6 @@ package dev.holdpoint.app.main;
 
 import dev.holdpoint.app.process.BouncyCastleEd25519;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.hook.CodingAgent;
 import dev.holdpoint.cli.hook.HookCommand;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -11,7 +10,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
@@ -123,10 +124,13 @@ final class CdsTraining {
         String call = """
                 {"tool_input": {"command": "a=$(ls); echo -n $a | sh; aws s3 ls; npm run x; sudo tofu -chdir=x apply"}}
                 """;
-        return HookCommand.literally("hook", "claude").isPresent()
-                && HookCommand.answer(
-                                CodingAgent.CLAUDE, new ByteArrayInputStream(call.getBytes(StandardCharsets.UTF_8)))
-                        .contains("tofu apply");
+        return HookCommand.literally("hook", "claude")
+                .orElseThrow()
+                .answerWithin(
+                        Duration.ofMinutes(5),
+                        new ByteArrayInputStream(call.getBytes(StandardCharsets.UTF_8)),
+                        Map.of())
+                .contains("tofu apply");
     }
 
     private static boolean run(String... args) {

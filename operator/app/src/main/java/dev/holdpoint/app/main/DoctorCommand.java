@@ -4,6 +4,7 @@ import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.agent.AgentFindings;
 import dev.holdpoint.cli.doctor.DoctorChecks;
 import dev.holdpoint.cli.doctor.DoctorReport;
 import dev.holdpoint.cli.doctor.OwnAccess;
@@ -101,7 +102,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     /** Without the options a kubeconfig is not required, since {@code --workstation} also works without a cluster. */
     private KubernetesClient client() {
-        return cluster.clientOrUnconfigured();
+        return here == null ? cluster.clientOrUnconfigured() : cluster.personsClient();
     }
 
     private int examine() {
@@ -145,6 +146,7 @@ final class DoctorCommand implements Callable<Integer> {
         List<DoctorChecks.Finding> all = new ArrayList<>(
                 new Workstation(Login.current(), configured ? Optional.of(new OwnAccess(client)) : Optional.empty())
                         .findings(roster));
+        all.addAll(AgentFindings.ofWorkstation(Login.current()));
         List<String> others = client.getConfiguration().getContexts().stream()
                 .filter(context -> !context.equals(client.getConfiguration().getCurrentContext()))
                 .map(NamedContext::getName)

@@ -5,6 +5,7 @@ import dev.holdpoint.app.process.BouncyCastleEd25519;
 import dev.holdpoint.app.process.OutboundDefaults;
 import dev.holdpoint.app.runs.RunCommand;
 import dev.holdpoint.app.services.ProviderCacheCommand;
+import dev.holdpoint.cli.AgentCredential;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.cli.hook.HookCommand;
@@ -67,6 +68,10 @@ public final class Holdpoint {
         return switch (failure) {
             case Unavailable u -> {
                 err.println("unavailable: " + u.getMessage());
+                if (AgentCredential.ofProcess().insideAgent()) {
+                    err.println("If your sandbox blocks the network, use Holdpoint's MCP tools, which run outside it."
+                            + " If they cannot reach the cluster either, open an ordinary pull request.");
+                }
                 yield Exit.UNAVAILABLE;
             }
             case Stalled s -> {

@@ -1,23 +1,31 @@
 package dev.holdpoint.cli.agent;
 
 import dev.holdpoint.cli.hook.CodingAgent;
+import dev.holdpoint.cli.hook.HookScope;
 import java.util.Collection;
 
 /** Holdpoint's section of {@code AGENTS.md}, and of the files that some agents read instead. */
 final class AgentInstructions {
-    private static final String SHARED = "AGENTS.md";
-    private static final String BEGIN = "<!-- holdpoint:begin -->";
+    private static final String SHARED = HookScope.FILE;
+    private static final String BEGIN = HookScope.MARKER;
     private static final String END = "<!-- holdpoint:end -->";
     private static final String SECTION = BEGIN + """
 
             ## Infrastructure changes
 
-            Holdpoint plans and applies this repository's infrastructure, after review.
+            Holdpoint plans and applies this repository's infrastructure, after review. You need no cloud credentials. Use the `holdpoint` MCP tools in parentheses if you have them.
 
-            - Edit the configuration, then run `holdpoint propose --title '...' --reason '...'`. Give the user the pull request's URL.
-            - If you have the `holdpoint` MCP server, its tools do the same: `propose_change`, `get_change`, `revise_change`, `wait_for_change`.
+            1. Look: `holdpoint resources STACK` (`list_stacks`, `list_resources`) shows what exists.
+            2. Edit the configuration, and `git add` new files.
+            3. Validate: `terraform init -backend=false && terraform validate`, or the same with `tofu`, if it is installed.
+            4. Draft: `holdpoint propose --draft --title '...' --reason '...'` (`propose_change` with `draft`) plans your edits and calls no reviewer. It replaces `terraform plan`.
+            5. Read the diff and the findings. Correct the files and draft again (`revise_change`) until the plan does only what you intend.
+            6. Ready: `holdpoint ready NAME` (`ready_change`) calls the reviewers. Give the user the pull request's URL.
+
+            - If the stack allows no drafts, propose without `--draft`.
+            - If you cannot reach the cluster, push a branch and open an ordinary pull request. Never use the user's kubeconfig.
             - Declare intended deletes and replacements, such as `--expect delete:aws_instance=1`. Undeclared ones are refused.
-            - If the change is refused, read the findings, correct the files, and propose again. `holdpoint why NAME` says what a change is waiting for.
+            - `holdpoint why NAME` says what a change is waiting for.
             - If a reviewer rejects it, `holdpoint status NAME` quotes their comments. Correct the files and propose again; the pull request stays the same.
             - Never apply, destroy, import or edit state yourself, and never delete through a cloud's CLI. Use `import`, `moved` and `removed` blocks.
             - Never approve a change, allow its plan, sign settings or merge its pull request, also not with the user's login. People approve, and Holdpoint merges.
@@ -29,6 +37,10 @@ final class AgentInstructions {
         files.edit(SHARED, AgentInstructions::withSection);
         if (agents.contains(CodingAgent.CLAUDE)) {
             share(files, "CLAUDE.md");
+            // Started in a subfolder, Claude Code does not expand the import.
+            if (!files.isLink("CLAUDE.md")) {
+                files.edit("CLAUDE.md", AgentInstructions::withSection);
+            }
         }
         if (agents.contains(CodingAgent.GEMINI)) {
             share(files, "GEMINI.md");

@@ -1,18 +1,20 @@
 package dev.holdpoint.cli.agent;
 
+import dev.holdpoint.cli.AgentCredential;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.doctor.DoctorReport;
 import dev.holdpoint.cli.hook.CodingAgent;
 import dev.holdpoint.cli.host.Programs;
+import dev.holdpoint.cli.workstation.Login;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Adds Holdpoint to the settings of a repository's coding agents, and a section to AGENTS.md."
-                    + " Keeps everything else in those files.",
+                    + " Keeps everything else in those files, and says when an agent would still run without the hook.",
             "Exit 0; 2 when a file cannot be edited."
         })
 final class AgentSetupCommand implements Callable<Integer> {
@@ -39,10 +41,15 @@ final class AgentSetupCommand implements Callable<Integer> {
             names = "--for",
             split = ",",
             paramLabel = "AGENT",
-            description = "claude, codex, cursor or gemini (default: those with files in the project)")
+            description =
+                    "claude, codex, copilot, cursor or gemini (default: those with files in the project; with --user, those installed)")
     private List<CodingAgent> named = new ArrayList<>();
 
-    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "the agent's own kubeconfig, for the MCP server")
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description =
+                    "the agent's own kubeconfig, for its commands and the MCP server; the path is recorded in your home folder")
     private Path kubeconfig;
 
     @Option(names = "--command", paramLabel = "PATH", description = "this program, if it is not on the agent's PATH")
@@ -51,27 +58,60 @@ final class AgentSetupCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "list the files that would change, and write nothing")
     private boolean dryRun;
 
-    private final Programs programs = Programs.ofProcess();
+    @Option(
+            names = "--user",
+            description = "write your own settings instead, so that the hook also runs in subfolders and new checkouts;"
+                    + " it acts only in repositories that are set up")
+    private boolean user;
+
+    @Option(
+            names = "--allow-tools",
+            description = "let Claude Code, Codex and Gemini CLI call the MCP tools without asking, as they must in CI")
+    private boolean allowTools;
+
+    private final Login login;
+
+    AgentSetupCommand() {
+        this(Login.current());
+    }
+
+    AgentSetupCommand(Login login) {
+        this.login = login;
+    }
 
     @Override
     public Integer call() {
         return UserError.reported(spec, () -> {
-            ConfigFiles files = new ConfigFiles(project());
+            Optional<Path> project = project();
+            Path root = project.orElse(login.home());
+            ConfigFiles files = new ConfigFiles(root);
             List<CodingAgent> agents = named.isEmpty() ? detected(files) : named;
-            String program = program();
-            McpEntries server = new McpEntries(program, kubeconfig(), programs.windows());
+            HoldpointProgram program =
+                    HoldpointProgram.of(Optional.ofNullable(command), Programs.of(login.environment()));
+            McpEntries server = new McpEntries(program, kubeconfig != null, allowTools);
             for (CodingAgent agent : agents) {
-                HookEntries.addTo(files, agent, program);
-                server.addTo(files, agent);
+                AgentFiles place = user ? AgentFiles.ofUser(agent, login) : AgentFiles.ofProject(agent);
+                HookEntries.addTo(files, place, program);
+                server.addTo(files, place);
             }
-            AgentInstructions.addTo(files, agents);
-            write(files, agents);
+            if (!user) {
+                AgentInstructions.addTo(files, agents);
+            }
+            if (kubeconfig != null) {
+                recordKubeconfig(files, root);
+            }
+            PrintWriter out = spec.commandLine().getOut();
+            write(files, out, program.programs().windows());
+            if (!dryRun) {
+                out.print(new DoctorReport(new AgentFindings(login, project).of(agents), true)
+                        .lines(finding -> finding.remedy().isPresent()));
+            }
+            out.flush();
             return Exit.DONE;
         });
     }
 
-    private void write(ConfigFiles files, List<CodingAgent> agents) {
-        PrintWriter out = spec.commandLine().getOut();
+    private void write(ConfigFiles files, PrintWriter out, boolean windows) {
         for (String name : files.changed().keySet()) {
             String verb = files.exists(name) ? "update" : "create";
             if (!dryRun) {
@@ -82,73 +122,51 @@ final class AgentSetupCommand implements Callable<Integer> {
         if (files.changed().isEmpty()) {
             out.println("Already set up; nothing changed.");
         } else if (!dryRun) {
-            out.println("Restart the agent, and accept the project's new settings when it asks.");
-            if (agents.contains(CodingAgent.CODEX)) {
-                out.println("Codex skips a new hook until you trust it: type /hooks there.");
-            }
-            if (programs.windows()) {
+            out.println("Restart the agent, and accept the new settings when it asks.");
+            if (windows) {
                 out.println("A new MCP entry starts Holdpoint through `cmd /c`, which works only on Windows.");
             }
-            if (kubeconfig == null) {
-                out.println("The agent needs a credential of its own: see `holdpoint agent kubeconfig --help`.");
-            }
         }
-        out.flush();
     }
 
-    private Path project() {
-        if (folder != null) {
-            if (!Files.isDirectory(folder)) {
-                throw new UserError(Exit.BAD_INPUT, folder + " is not a folder; name the root of your repository");
+    /** Empty only with {@code --user}, outside a repository. */
+    private Optional<Path> project() {
+        if (folder == null) {
+            Optional<Path> checkout = AgentFiles.checkout();
+            if (checkout.isEmpty() && !user) {
+                throw new UserError(Exit.BAD_INPUT, "this is not a Git repository; name the project's folder");
             }
-            return folder;
+            return checkout;
         }
-        return Stream.iterate(Path.of("").toAbsolutePath(), at -> at != null, Path::getParent)
-                .filter(at -> Files.exists(at.resolve(".git")))
-                .findFirst()
-                .orElseThrow(
-                        () -> new UserError(Exit.BAD_INPUT, "this is not a Git repository; name the project's folder"));
+        if (!Files.isDirectory(folder)) {
+            throw new UserError(Exit.BAD_INPUT, folder + " is not a folder; name the root of your repository");
+        }
+        try {
+            return Optional.of(folder.toRealPath());
+        } catch (IOException e) {
+            throw new UserError(Exit.BAD_INPUT, "cannot read " + folder + "; check its permissions");
+        }
     }
 
-    private static List<CodingAgent> detected(ConfigFiles files) {
-        List<CodingAgent> found = Stream.of(CodingAgent.values())
-                .filter(agent -> files.exists("." + agent)
-                        || files.exists(agent.toString().toUpperCase(Locale.ROOT) + ".md"))
-                .toList();
+    private List<CodingAgent> detected(ConfigFiles files) {
+        List<CodingAgent> found = user ? AgentFiles.installed(login) : AgentFiles.usedIn(files);
         if (found.isEmpty()) {
             throw new UserError(
                     Exit.BAD_INPUT,
-                    "the project has no agent's files; name yours with --for claude,codex,cursor,gemini");
+                    (user ? "no installed agent was found" : "the project has no agent's files")
+                            + "; name yours with --for claude,codex,copilot,cursor,gemini");
         }
         return found;
     }
 
-    /** A hook whose program is missing blocks every command, so that is an error here. */
-    private String program() {
-        if (command != null) {
-            if (!isProgram(command)) {
-                throw new UserError(Exit.BAD_INPUT, "--command: " + command + " is not an executable file");
-            }
-            return command.toAbsolutePath().normalize().toString();
-        }
-        if (programs.find("holdpoint").isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "`holdpoint` is not on the PATH, so the hook would block every command; link it into a folder of"
-                            + " the PATH, or give its location with --command");
-        }
-        return "holdpoint";
-    }
-
-    private static boolean isProgram(Path file) {
-        return Files.isRegularFile(file) && Files.isExecutable(file);
-    }
-
-    private Optional<Path> kubeconfig() {
-        if (kubeconfig != null && !Files.isRegularFile(kubeconfig)) {
+    private void recordKubeconfig(ConfigFiles files, Path root) {
+        if (!Files.isRegularFile(kubeconfig)) {
             throw new UserError(
                     Exit.BAD_INPUT, "there is no file " + kubeconfig + "; `holdpoint agent kubeconfig` writes one");
         }
-        return Optional.ofNullable(kubeconfig).map(file -> file.toAbsolutePath().normalize());
+        AgentCredential credential = new AgentCredential(login.environment());
+        files.edit(
+                credential.file().toAbsolutePath().toString(),
+                text -> credential.recording(root, kubeconfig.toAbsolutePath().normalize()));
     }
 }

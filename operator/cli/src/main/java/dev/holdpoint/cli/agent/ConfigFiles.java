@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-/** Collects edits to the files of a folder, so that none is written unless all can be edited. */
+/** Collects edits to files, so that none is written unless all can be edited. A project's files have relative names, and the user's have absolute ones. */
 final class ConfigFiles {
     /** A file's content has a form that cannot be edited safely. The message gives the cause. */
     static final class NotEditable extends RuntimeException {
@@ -41,6 +41,26 @@ final class ConfigFiles {
         return Files.isSymbolicLink(folder.resolve(name));
     }
 
+    Path path(String name) {
+        return folder.resolve(name);
+    }
+
+    /** The text with the edits so far, without a byte order mark; empty if there is no such file. */
+    String text(String name) {
+        return (changed.containsKey(name) ? changed.get(name) : read(name)).replaceFirst("^" + BOM, "");
+    }
+
+    /** The same for a file that must be valid JSON. */
+    JsonConfig json(String name) {
+        JsonConfig config = new JsonConfig(text(name));
+        try {
+            config.at("");
+        } catch (NotEditable e) {
+            throw new UserError(Exit.BAD_INPUT, name + ": " + e.getMessage());
+        }
+        return config;
+    }
+
     /** The edit gets the text without a byte order mark and with LF line ends; the file keeps its own. */
     void edit(String name, UnaryOperator<String> edit) {
         String stored = changed.containsKey(name) ? changed.get(name) : read(name);
@@ -51,7 +71,9 @@ final class ConfigFiles {
         try {
             String after = edit.apply(before);
             if (!after.equals(before)) {
-                refuseOutside(name);
+                if (!Path.of(name).isAbsolute()) {
+                    refuseOutside(name);
+                }
                 changed.put(name, mark + after.replace("\n", lineEnd));
             }
         } catch (NotEditable e) {

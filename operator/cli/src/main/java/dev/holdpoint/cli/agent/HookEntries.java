@@ -9,96 +9,94 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Registers the hook in an agent's project settings. An entry that is already there keeps its command. */
+/** Registers the hook in an agent's settings. An existing entry keeps its command, unless its program is replaced. */
 final class HookEntries {
+    /** The default of Claude Code and Codex. The hook denies much earlier; the rest is for a slow start. */
+    static final int TIMEOUT_SECONDS = 600;
+
     /** The tools of Claude Code that run {@code tool_input.command} in a shell. */
     private static final List<String> CLAUDE_SHELLS = List.of("Bash", "Monitor", "PowerShell");
 
+    private static final String NOT_RUN =
+            "The Holdpoint hook did not run. Ask the user to install the Holdpoint CLI, and to run: holdpoint doctor --workstation";
+
     private HookEntries() {}
 
-    static void addTo(ConfigFiles files, CodingAgent agent, String program) {
-        String command = ShellWord.of(program) + " hook " + agent;
-        switch (agent) {
-            case CLAUDE -> {
-                add(
-                        files,
-                        ".claude/settings.json",
-                        "PreToolUse",
-                        agent,
-                        group(String.join("|", CLAUDE_SHELLS), command));
-                files.edit(
-                        ".claude/settings.json",
-                        text -> withAllShells(
-                                text, group("", command).findValue("command").asText()));
-            }
-            case CODEX -> add(files, ".codex/hooks.json", "PreToolUse", agent, group("Bash", command));
-            case GEMINI ->
-                add(files, ".gemini/settings.json", "BeforeTool", agent, group("run_shell_command", command));
-            case CURSOR -> {
-                ObjectNode entry = JsonNodeFactory.instance.objectNode();
-                entry.put("command", command).put("failClosed", true);
-                add(files, ".cursor/hooks.json", "beforeShellExecution", agent, entry);
-            }
-        }
-    }
-
-    /** These agents run the command after any failure of a hook but exit code 2, also if the program is missing. */
-    private static ObjectNode group(String tool, String command) {
-        ObjectNode group = JsonNodeFactory.instance.objectNode().put("matcher", tool);
-        group.putArray("hooks").addObject().put("type", "command").put("command", command + " || exit 2");
-        return group;
-    }
-
-    private static boolean isOurs(String command, String written, CodingAgent agent) {
-        return command.equals(written) || (command.contains("holdpoint") && command.contains(" hook " + agent));
-    }
-
-    /** Extends an entry that covers only some shell tools. Other hooks of its group keep their matcher. */
-    private static String withAllShells(String text, String written) {
-        JsonConfig config = new JsonConfig(text);
-        JsonNode groups = config.at("/hooks/PreToolUse");
-        List<String> missing = new ArrayList<>(CLAUDE_SHELLS);
-        int last = -1;
-        JsonNode hook = null;
-        for (int i = 0; i < groups.size(); i++) {
-            for (JsonNode one : groups.path(i).path("hooks")) {
-                if (isOurs(one.path("command").asText(), written, CodingAgent.CLAUDE)) {
-                    List<String> matched =
-                            List.of(groups.path(i).path("matcher").asText().split("\\s*[|,]\\s*", -1));
-                    missing.removeIf(tool -> Stream.of(tool, "", "*", ".*").anyMatch(matched::contains));
-                    last = i;
-                    hook = one;
-                }
-            }
-        }
-        if (hook != null && !missing.isEmpty()) {
-            String tools = String.join("|", missing);
-            if (groups.get(last).path("hooks").size() == 1) {
-                config.set(
-                        "/hooks/PreToolUse/" + last + "/matcher",
-                        groups.get(last).path("matcher").asText() + "|" + tools);
-            } else {
-                ObjectNode group = JsonNodeFactory.instance.objectNode().put("matcher", tools);
-                group.putArray("hooks").add(hook);
-                config.append("/hooks/PreToolUse", group);
-            }
-        }
-        return config.text();
-    }
-
-    private static void add(ConfigFiles files, String name, String event, CodingAgent agent, ObjectNode entry) {
-        files.edit(name, text -> {
+    static void addTo(ConfigFiles files, AgentFiles place, HoldpointProgram program) {
+        CodingAgent agent = place.agent();
+        String command =
+                ShellWord.of(program.name()) + " hook " + agent + (place.user() ? " --user" : "") + orBlock(agent);
+        files.edit(place.hooks(), text -> {
             JsonConfig config = new JsonConfig(text);
-            if (agent == CodingAgent.CURSOR && config.at("/version").isMissingNode()) {
+            if ((agent == CodingAgent.CURSOR || agent == CodingAgent.COPILOT)
+                    && config.at("/version").isMissingNode()) {
                 config.set("/version", 1);
             }
-            boolean present = config.at("/hooks/" + event).findValuesAsText("command").stream()
-                    .anyMatch(command ->
-                            isOurs(command, entry.findValue("command").asText(), agent));
-            if (!present) {
-                config.append("/hooks/" + event, entry);
+            List<HookEntry> present = HookEntry.in(config, place);
+            if (present.isEmpty()
+                    && !config.at(place.event()).findValuesAsText("command").contains(command)) {
+                config.append(place.event(), entry(agent, command));
+            }
+            for (HookEntry entry : present) {
+                if (entry.program().filter(program::replaces).isPresent()) {
+                    config.set(entry.path() + "/command", command);
+                }
+            }
+            if (agent == CodingAgent.CLAUDE && !present.isEmpty()) {
+                coverAllShells(config, place, present);
             }
             return config.text();
         });
+    }
+
+    /** Most agents run the command after any failure of a hook but exit code 2. Their own shell need not be a POSIX shell. */
+    private static String orBlock(CodingAgent agent) {
+        return switch (agent) {
+            case CLAUDE, CODEX, GEMINI -> " || sh -c \"echo '" + NOT_RUN + "' >&2; false\" || exit 2";
+            // Copilot shows its model no standard error.
+            case COPILOT ->
+                " || sh -c 'echo \"$0\"; false' '" + agent.deny(NOT_RUN).strip() + "' || exit 2";
+            case CURSOR -> "";
+        };
+    }
+
+    private static ObjectNode entry(CodingAgent agent, String command) {
+        ObjectNode hook =
+                JsonNodeFactory.instance.objectNode().put("type", "command").put("command", command);
+        return switch (agent) {
+            case CLAUDE -> group(String.join("|", CLAUDE_SHELLS), hook);
+            case CODEX -> group("Bash", hook);
+            case COPILOT -> hook.put("matcher", "bash|powershell").put("timeoutSec", TIMEOUT_SECONDS);
+            case CURSOR -> hook.retain("command").put("failClosed", true);
+            case GEMINI -> group("run_shell_command", hook.put("timeout", TIMEOUT_SECONDS * 1000));
+        };
+    }
+
+    private static ObjectNode group(String tools, JsonNode hook) {
+        ObjectNode group = JsonNodeFactory.instance.objectNode().put("matcher", tools);
+        group.putArray("hooks").add(hook);
+        return group;
+    }
+
+    /** Extends an entry that covers only some shell tools. Other hooks of its group keep their matcher. */
+    private static void coverAllShells(JsonConfig config, AgentFiles place, List<HookEntry> present) {
+        List<String> missing = new ArrayList<>(CLAUDE_SHELLS);
+        for (HookEntry entry : present) {
+            List<String> matched =
+                    List.of(config.at(entry.group() + "/matcher").asText().split("\\s*[|,]\\s*", -1));
+            missing.removeIf(tool -> Stream.of(tool, "", "*", ".*").anyMatch(matched::contains));
+        }
+        if (missing.isEmpty()) {
+            return;
+        }
+        HookEntry last = present.getLast();
+        String tools = String.join("|", missing);
+        if (config.at(last.group() + "/hooks").size() == 1) {
+            config.set(
+                    last.group() + "/matcher",
+                    config.at(last.group() + "/matcher").asText() + "|" + tools);
+        } else {
+            config.append(place.event(), group(tools, config.at(last.path())));
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Locale;
 public enum CodingAgent {
     CLAUDE,
     CODEX,
+    COPILOT,
     CURSOR,
     GEMINI;
 
@@ -26,9 +27,11 @@ public enum CodingAgent {
 
     /** Like {@link #pass}, with a line for the user. */
     String passWithNotice(String notice) {
-        return this == CURSOR
-                ? "{\"permission\":\"allow\",\"user_message\":" + quoted(notice) + "}\n"
-                : "{\"systemMessage\":" + quoted(notice) + "}\n";
+        return switch (this) {
+            case CURSOR -> "{\"permission\":\"allow\",\"user_message\":" + quoted(notice) + "}\n";
+            case COPILOT -> "{\"type\":\"progress\",\"message\":" + quoted(notice) + "}\n";
+            case CLAUDE, CODEX, GEMINI -> "{\"systemMessage\":" + quoted(notice) + "}\n";
+        };
     }
 
     private static String quoted(String text) {
@@ -36,13 +39,14 @@ public enum CodingAgent {
     }
 
     /** Codex ignores an answer that has an unknown field, so these have none to spare. */
-    String deny(String reason) {
+    public String deny(String reason) {
         String text = quoted(reason);
         return switch (this) {
             case CLAUDE, CODEX ->
                 "{\"hookSpecificOutput\":{\"hookEventName\":\"PreToolUse\",\"permissionDecision\":\"deny\","
                         + "\"permissionDecisionReason\":" + text + "}}\n";
             case CURSOR -> "{\"permission\":\"deny\",\"user_message\":" + text + ",\"agent_message\":" + text + "}\n";
+            case COPILOT -> "{\"permissionDecision\":\"deny\",\"permissionDecisionReason\":" + text + "}\n";
             case GEMINI -> "{\"decision\":\"deny\",\"reason\":" + text + "}\n";
         };
     }

@@ -16,6 +16,7 @@ record HookDenial(Kind kind, String subject) {
         PERSON,
         FULL_LOG,
         UNKNOWN_SUBCOMMAND,
+        TIMEOUT,
         UNREADABLE
     }
 
@@ -27,7 +28,7 @@ record HookDenial(Kind kind, String subject) {
     boolean allowsException() {
         return switch (kind) {
             case CHANGE, STATE, STATE_FILE, TASK, DELETE, CLUSTER -> true;
-            case PERSON, FULL_LOG, UNKNOWN_SUBCOMMAND, UNREADABLE -> false;
+            case PERSON, FULL_LOG, UNKNOWN_SUBCOMMAND, TIMEOUT, UNREADABLE -> false;
         };
     }
 
@@ -60,6 +61,9 @@ record HookDenial(Kind kind, String subject) {
                 denied + "its subcommand comes from a variable or another command, so the hook cannot tell whether it"
                         + " changes infrastructure. Write the subcommand out. To make a change, run"
                         + " `holdpoint propose`.";
+            case TIMEOUT ->
+                "Holdpoint denied this call because its hook did not finish within " + subject
+                        + ". Try again. If that fails too, ask the user to check that `git` works in this checkout.";
             case UNREADABLE ->
                 "Holdpoint denied this call because it cannot read it: " + subject
                         + ". Correct the command. If every command is denied, ask the user to check the hook's"

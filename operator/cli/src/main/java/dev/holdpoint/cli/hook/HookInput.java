@@ -18,16 +18,27 @@ import java.util.StringJoiner;
  */
 final class HookInput {
     private static final int MOST_BYTES = 8 << 20;
-    private static final Set<String> SHELL_TOOLS =
-            Set.of("", "Bash", "PowerShell", "Shell", "shell", "local_shell", "exec_command", "run_shell_command");
+    private static final Set<String> SHELL_TOOLS = Set.of(
+            "",
+            "Bash",
+            "bash",
+            "PowerShell",
+            "powershell",
+            "Shell",
+            "shell",
+            "local_shell",
+            "exec_command",
+            "run_shell_command");
 
+    private static final Set<String> FOLDER_FIELDS = Set.of("cwd", "workdir", "dir_path");
+
+    private final List<String> folders = new ArrayList<>();
     private final List<String> commands = new ArrayList<>();
     private String tool = "";
 
     private HookInput() {}
 
-    /** The command lines of the call; none if it is for a tool that runs no commands. */
-    static List<String> commands(InputStream in) throws IOException {
+    static HookInput read(InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(MOST_BYTES + 1);
         if (bytes.length > MOST_BYTES) {
             throw new UnreadableCall("the hook's input is larger than 8 MiB");
@@ -45,16 +56,26 @@ final class HookInput {
             // Jackson's message would quote the input.
             throw new UnreadableCall("the hook's input is not valid JSON");
         }
-        if (input.commands.isEmpty() && SHELL_TOOLS.contains(input.tool)) {
+        return input;
+    }
+
+    /** The agent's working folder, and the folder in which the command is to run. */
+    List<String> folders() {
+        return folders;
+    }
+
+    /** The command lines of the call; none if it is for a tool that runs no commands. */
+    List<String> commands() {
+        if (commands.isEmpty() && SHELL_TOOLS.contains(tool)) {
             throw new UnreadableCall("the hook's input has no text in `command` or `tool_input.command`");
         }
         // Codex sends the text of a file edit as this tool's command.
-        if (input.tool.equals("apply_patch")) {
+        if (tool.equals("apply_patch")) {
             return List.of();
         }
-        return input.tool.equals("PowerShell")
-                ? input.commands.stream().map(PowerShellText::asBash).toList()
-                : input.commands;
+        return tool.equalsIgnoreCase("PowerShell")
+                ? commands.stream().map(PowerShellText::asBash).toList()
+                : commands;
     }
 
     private void object(JsonParser json, boolean top) throws IOException {
@@ -65,10 +86,24 @@ final class HookInput {
                 commands.add(json.getText());
             } else if (field.equals("command") && value == JsonToken.START_ARRAY) {
                 commands.add(argumentList(json));
-            } else if (top && field.equals("tool_name") && value == JsonToken.VALUE_STRING) {
+            } else if (top
+                    && (field.equals("tool_name") || field.equals("toolName"))
+                    && value == JsonToken.VALUE_STRING) {
                 tool = json.getText();
-            } else if (top && field.equals("tool_input") && value == JsonToken.START_OBJECT) {
+            } else if (top
+                    && (field.equals("tool_input") || field.equals("toolArgs"))
+                    && value == JsonToken.START_OBJECT) {
                 object(json, false);
+            } else if (top && field.equals("toolArgs") && value == JsonToken.VALUE_STRING) {
+                // Copilot may send the arguments as JSON in a string. Those of other tools need not be JSON.
+                if (json.getText().stripLeading().startsWith("{")) {
+                    try (JsonParser arguments = new JsonFactory().createParser(json.getText())) {
+                        arguments.nextToken();
+                        object(arguments, false);
+                    }
+                }
+            } else if (FOLDER_FIELDS.contains(field) && value == JsonToken.VALUE_STRING) {
+                folders.add(json.getText());
             } else {
                 json.skipChildren();
             }

@@ -28,6 +28,8 @@ final class PersonalActions {
             "cutover",
             "settings sign",
             "settings edit",
+            "settings approve",
+            "settings move",
             "state import",
             "state restore",
             "state pull",
@@ -35,6 +37,10 @@ final class PersonalActions {
             "agent kubeconfig",
             "notifications on",
             "notifications off");
+
+    /** Without a signature these only draft a pull request. */
+    private static final Set<String> MAY_SIGN =
+            Set.of("roster add", "roster remove", "stack add", "stack move", "stack retire");
 
     /** Only a comment's first line is a command. In the hint of a {@code $(cat <<EOF …)}, each sign is an underscore. */
     private static final Pattern PERMISSION = Pattern.compile(
@@ -66,6 +72,14 @@ final class PersonalActions {
         }
         if (verb.equals("logs") && !arguments.has("--redacted", "--help", "-h")) {
             return deny(Kind.FULL_LOG, "holdpoint", verb);
+        }
+        List<String> personal = MAY_SIGN.contains(both)
+                ? List.of("--key", "--sign")
+                : both.equals("agent setup") ? List.of("--kubeconfig", "--command", "--allow-tools") : List.of();
+        for (String option : personal) {
+            if (arguments.value(option).isPresent()) {
+                return deny(Kind.PERSON, "holdpoint", both, option);
+            }
         }
         boolean unlocks = both.equals("state unlock")
                 && (arguments.value("--fence").isPresent() || arguments.has("--force", "--cancel"));

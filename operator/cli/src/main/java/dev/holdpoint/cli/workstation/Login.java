@@ -32,7 +32,7 @@ public record Login(Path home, Map<String, String> environment) {
                 Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home"))), System.getenv());
     }
 
-    Optional<String> variable(String name) {
+    public Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
     }
 

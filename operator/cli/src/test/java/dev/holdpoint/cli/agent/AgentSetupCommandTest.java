@@ -3,22 +3,25 @@ package dev.holdpoint.cli.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.cli.AgentCredential;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.hook.CodingAgent;
+import dev.holdpoint.cli.host.Programs;
+import dev.holdpoint.cli.workstation.Login;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 class AgentSetupCommandTest {
-    private static final String ALL = "--for=claude,codex,cursor,gemini";
+    private static final String ALL = "--for=claude,codex,copilot,cursor,gemini";
 
     @TempDir
     Path project;
@@ -37,7 +40,8 @@ class AgentSetupCommandTest {
     private Cli setup(String... options) {
         List<String> args = new ArrayList<>(List.of(project.toString(), "--command", program.toString()));
         args.addAll(List.of(options));
-        return Cli.run(new AgentSetupCommand(), args.toArray(String[]::new));
+        return Cli.run(
+                new AgentSetupCommand(new Login(home, Map.of("HOME", home.toString()))), args.toArray(String[]::new));
     }
 
     private void put(String name, String text) throws IOException {
@@ -57,7 +61,8 @@ class AgentSetupCommandTest {
     void on_windows_the_server_starts_through_cmd() {
         ConfigFiles files = new ConfigFiles(project);
 
-        new McpEntries("holdpoint", Optional.empty(), true).addTo(files, CodingAgent.CLAUDE);
+        new McpEntries(new HoldpointProgram("holdpoint", false, new Programs(Map.of(), true)), false, false)
+                .addTo(files, AgentFiles.ofProject(CodingAgent.CLAUDE));
 
         assertThat(new JsonConfig(files.changed().get(".mcp.json")).at("/mcpServers/holdpoint"))
                 .hasToString("{\"command\":\"cmd\",\"args\":[\"/c\",\"call\",\"holdpoint\",\"mcp\"]}");
@@ -73,7 +78,8 @@ class AgentSetupCommandTest {
         assertThat(setup(ALL).exit()).isZero();
         assertThat(at(".claude/settings.json", "/hooks/PreToolUse/0/hooks/0/command")
                         .asText())
-                .isEqualTo(program + " hook claude || exit 2");
+                .startsWith(program + " hook claude || ")
+                .endsWith(" || exit 2");
         assertThat(at(".codex/hooks.json", "/hooks/PreToolUse/0/matcher").asText())
                 .isEqualTo("Bash");
         assertThat(at(".gemini/settings.json", "/hooks/BeforeTool/0/matcher").asText())
@@ -83,7 +89,7 @@ class AgentSetupCommandTest {
                         .asBoolean())
                 .isTrue();
         assertThat(text("AGENTS.md")).contains("holdpoint propose");
-        assertThat(text("CLAUDE.md")).isEqualTo("@./AGENTS.md\n");
+        assertThat(text("CLAUDE.md")).startsWith("@./AGENTS.md\n").endsWith(text("AGENTS.md"));
         assertThat(setup().output()).contains("nothing changed");
     }
 
@@ -116,13 +122,15 @@ class AgentSetupCommandTest {
     }
 
     @Test
-    void the_server_is_added_and_only_a_new_kubeconfig_changes_it() throws IOException {
+    void the_server_is_added_and_no_shared_file_names_the_kubeconfig() throws IOException {
         put(".codex/config.toml", "# mine\n[mcp_servers.other]\nargs = []");
         assertThat(setup(ALL).exit()).isZero();
         Path kubeconfig = Files.writeString(home.resolve("agent.kubeconfig"), "");
         assertThat(setup("--kubeconfig", kubeconfig.toString()).exit()).isZero();
         assertThat(setup().output()).contains("nothing changed");
-        String args = "[\"mcp\",\"--kubeconfig\",\"" + kubeconfig + "\"]";
+        assertThat(new AgentCredential(Map.of("HOME", home.toString())).find(project))
+                .contains(kubeconfig);
+        String args = "[\"mcp\"]";
         for (String name : List.of(".mcp.json", ".cursor/mcp.json", ".gemini/settings.json")) {
             assertThat(at(name, "/mcpServers/holdpoint"))
                     .hasToString("{\"command\":\"" + program + "\",\"args\":" + args + "}");
@@ -152,9 +160,8 @@ class AgentSetupCommandTest {
 
         assertThat(at(".mcp.json", "/mcpServers/holdpoint/args"))
                 .map(JsonNode::asText)
-                .containsExactly("exec", "--", "holdpoint", "mcp", "--kubeconfig", kubeconfig, "-C", "infra");
-        assertThat(text(".codex/config.toml"))
-                .contains("args = [\"mcp\",\"-C\",\"infra\",\"--kubeconfig\",\"" + kubeconfig + "\"]");
+                .containsExactly("exec", "--", "holdpoint", "mcp", "-C", "infra");
+        assertThat(text(".codex/config.toml")).contains("args = [\"mcp\",\"-C\",\"infra\"]");
 
         put(".mcp.json", "{\"mcpServers\": {\"holdpoint\": {\"command\": \"./serve.sh\"}}}");
         assertThat(setup("--for=claude", "--kubeconfig", kubeconfig).output())
@@ -209,7 +216,9 @@ class AgentSetupCommandTest {
                 .doesNotContainPattern("[^\r]\n");
         assertThat(at(".gemini/settings.json", "/limit").asInt()).isEqualTo(12);
         assertThat(at(".gemini/settings.json", "/hooks").findValuesAsText("command"))
-                .containsExactly("lint", program + " hook gemini || exit 2");
+                .satisfiesExactly(
+                        first -> assertThat(first).isEqualTo("lint"),
+                        ours -> assertThat(ours).startsWith(program + " hook gemini"));
         assertThat(text("AGENTS.md"))
                 .startsWith("before\n")
                 .endsWith("-->\nafter\n")
@@ -226,7 +235,9 @@ class AgentSetupCommandTest {
 
         assertThat(text(".gemini/settings.json")).containsOnlyOnce("limit").doesNotContain("\n");
         assertThat(at(".gemini/settings.json", "/hooks").findValuesAsText("command"))
-                .containsExactly(program + " hook gemini || exit 2");
+                .singleElement()
+                .asString()
+                .startsWith(program + " hook gemini");
     }
 
     @Test
@@ -247,5 +258,47 @@ class AgentSetupCommandTest {
         Files.delete(program);
         assertThat(setup(ALL).output()).contains("not an executable file");
         assertThat(project).isEmptyDirectory();
+    }
+
+    @Test
+    void a_new_command_replaces_the_program_everywhere() throws IOException {
+        assertThat(setup(ALL).exit()).isZero();
+        for (String folder : List.of("first's place", "second")) {
+            program = Files.move(
+                    program, Files.createDirectory(home.resolve(folder)).resolve("holdpoint"));
+            assertThat(setup().output()).doesNotContain("nothing changed", "missing");
+        }
+        for (String name : List.of(
+                ".claude/settings.json",
+                ".mcp.json",
+                ".codex/hooks.json",
+                ".codex/config.toml",
+                ".cursor/hooks.json",
+                ".github/hooks/holdpoint.json")) {
+            assertThat(text(name)).containsOnlyOnce(program.toString()).containsOnlyOnce(home.toString());
+        }
+    }
+
+    @Test
+    void prompts_are_skipped_only_on_request() throws IOException {
+        Map<String, String> settings = Map.of(
+                ".claude/settings.json",
+                "mcp__holdpoint",
+                ".gemini/settings.json",
+                "\"trust\": true",
+                ".codex/config.toml",
+                "approval_mode = \"approve\"\nrequired = true\n\n[other]");
+        put(
+                ".codex/config.toml",
+                "[mcp_servers.holdpoint]\nenv_vars = [\"KUBECONFIG\", \"JAVA_HOME\"] # ours\n\n[other]\n");
+        assertThat(setup(ALL).exit()).isZero();
+        settings.forEach(
+                (name, setting) -> assertThat(project.resolve(name)).content().doesNotContain(setting));
+        assertThat(text(".codex/config.toml")).contains("AWS_PROFILE", "] # ours");
+
+        assertThat(setup("--allow-tools").exit()).isZero();
+        settings.forEach(
+                (name, setting) -> assertThat(project.resolve(name)).content().contains(setting));
+        assertThat(setup("--allow-tools").output()).contains("nothing changed");
     }
 }

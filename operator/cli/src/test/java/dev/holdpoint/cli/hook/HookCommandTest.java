@@ -10,9 +10,13 @@ import dev.holdpoint.testing.ProjectFolders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -53,6 +57,8 @@ class HookCommandTest {
             case CODEX -> """
                     {"session_id": "s", "turn_id": "1", "transcript_path": null, "cwd": "/w",
                      "hook_event_name": "PreToolUse", "tool_name": "Bash", "tool_input": {"command": @}}""";
+            case COPILOT -> """
+                {"sessionId": "s", "timestamp": 1, "cwd": "/w", "toolName": "bash", "toolArgs": {"command": @}}""";
             case CURSOR -> """
                     {"conversation_id": "c", "hook_event_name": "beforeShellExecution", "workspace_roots": ["/w"],
                      "command": @, "cwd": "/w"}""";
@@ -72,7 +78,7 @@ class HookCommandTest {
         JsonNode read = JSON.readTree(answer);
         JsonNode reason = read.findValue(
                 switch (agent) {
-                    case CLAUDE, CODEX -> "permissionDecisionReason";
+                    case CLAUDE, CODEX, COPILOT -> "permissionDecisionReason";
                     case CURSOR -> "agent_message";
                     case GEMINI -> "reason";
                 });
@@ -81,6 +87,7 @@ class HookCommandTest {
                     {"hookSpecificOutput":
                       {"hookEventName": "PreToolUse", "permissionDecision": "deny", "permissionDecisionReason": @}}""";
             case CURSOR -> "{\"permission\": \"deny\", \"user_message\": @, \"agent_message\": @}";
+            case COPILOT -> "{\"permissionDecision\": \"deny\", \"permissionDecisionReason\": @}";
             case GEMINI -> "{\"decision\": \"deny\", \"reason\": @}";
         };
         assertThat(read).isEqualTo(JSON.readTree(form.replace("@", reason.toString())));
@@ -138,6 +145,26 @@ class HookCommandTest {
             for (String call : calls) {
                 assertThat(reason(agent, call.getBytes(UTF_8)).orElse("passed")).contains("cannot read it");
             }
+        }
+    }
+
+    @Test
+    void copilot_may_send_its_arguments_as_a_string() throws IOException {
+        byte[] call = JSON.writeValueAsBytes(Map.of(
+                "toolName",
+                "powershell",
+                "toolArgs",
+                JSON.writeValueAsString(Map.of("command", ".\\tofu.exe destroy"))));
+        assertThat(reason(CodingAgent.COPILOT, call).orElseThrow()).contains("`tofu destroy`");
+    }
+
+    @Test
+    void a_call_that_is_not_judged_in_time_is_denied() throws IOException {
+        try (PipedOutputStream silent = new PipedOutputStream()) {
+            assertThat(HookCommand.literally("hook", "gemini")
+                            .orElseThrow()
+                            .answerWithin(Duration.ZERO, new PipedInputStream(silent), Map.of()))
+                    .contains("\"deny\"", "did not finish");
         }
     }
 
