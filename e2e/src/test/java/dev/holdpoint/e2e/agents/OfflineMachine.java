@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Starts programs with only the given variables, and with no network but the test's own servers.
  *
  * @param home its folder {@code bin} is first on the PATH
- * @param servers by IP address and port
+ * @param servers by IP address; without a port, that of HTTPS
  */
 public record OfflineMachine(AgentPrograms programs, Path home, Map<String, String> variables, List<URI> servers) {
     /** The same machine with further variables and one more server. */
@@ -38,7 +38,7 @@ public record OfflineMachine(AgentPrograms programs, Path home, Map<String, Stri
                 home.resolve("bin") + ":" + programs.agents() + ":"
                         + programs.node().getParent() + ":/usr/bin:/bin");
         Object addresses = servers.stream()
-                .map(url -> Map.of("host", url.getHost(), "port", url.getPort()))
+                .map(url -> Map.of("host", url.getHost(), "port", url.getPort() < 0 ? 443 : url.getPort()))
                 .toList();
         ProcessBuilder builder = new ProcessBuilder(
                 programs.node().toString(),

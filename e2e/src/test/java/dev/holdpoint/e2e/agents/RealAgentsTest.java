@@ -100,10 +100,12 @@ class RealAgentsTest {
     }
 
     @Test
-    void gemini_loads_the_users_hook_with_skip_trust() throws IOException {
+    void gemini_loads_the_users_settings_with_skip_trust_and_may_add_its_own_argument() throws IOException {
         try (AgentLaptop laptop = inCi(RealAgent.GEMINI);
                 AgentSession session = laptop.start(laptop.checkout, List.of("--skip-trust"))) {
             assertThat(session.shell(laptop.path("terraform") + " destroy")).contains("Holdpoint denied");
+            assertThat(session.tool("list_stacks", Map.of("wait_for_previous", true)))
+                    .contains("\"stacks\"");
         }
     }
 
