@@ -1,5 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
@@ -136,13 +137,11 @@ public final class ChangeSplitter {
                 .at(context.baseRef())
                 .flatMap(base -> context.pullRequestCommits()
                         .pending(commit)
-                        .flatMap(edited -> StackSelection.together(
+                        .flatMap(edited -> StackSelection.of(
                                 affected.of(context, base, commit, edited, always),
                                 last,
                                 name -> affected.installed(context, name),
-                                stack -> takesPart(stack)
-                                        && stack.observes()
-                                                == context.settings().observes()))
+                                ChangeSplitter::takesPart, (stacks, left) -> PlanGroup.together(stacks, left, context.settings().observes())))
                         .filter(selection -> selection.group().containsAll(always)));
     }
 }

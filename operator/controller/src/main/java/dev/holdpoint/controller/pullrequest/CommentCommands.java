@@ -1,5 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.core.flow.pullrequest.CommandFlow;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.api.Phase;
@@ -184,24 +185,17 @@ final class CommentCommands {
                 .max(Comparator.comparing(it -> allow.commit().equals(Optional.of(it.getStatus().permission.commit))));
         Optional<PermissionStatus> asked =
                 change.map(InfrastructureChange::getStatus).flatMap(PermissionText::awaited);
-        if (asked.isEmpty()) {
-            return PullRequestNotices.reply(CommandProblem.NOTHING_TO_ALLOW, "");
-        }
+        
         Optional<String> person = discussion
                 .context()
                 .settings()
                 .roster()
                 .holderOf(discussion.account(command.author()))
                 .map(Person::name)
-                .filter(asked.get().eligible::contains);
-        if (!allow.commit().equals(Optional.of(asked.get().commit))) {
-            return PullRequestNotices.reply(CommandProblem.OTHER_COMMIT, "");
-        }
-        if (!asked.get().byComment || person.isEmpty()) {
-            return PullRequestNotices.reply(
-                    asked.get().byComment ? CommandProblem.NOT_ELIGIBLE : CommandProblem.TAG_ONLY, "");
-        }
-        writer.write(change.orElseThrow(), status -> {
+                ;
+Optional<CommandProblem> problem = CommandFlow.allow(asked.map(it -> new CommandFlow.Awaited(allow.commit().equals(Optional.of(it.commit)), it.byComment, person.filter(it.eligible::contains).isPresent())));
+if (problem.isPresent()) { return PullRequestNotices.reply(problem.get(), ""); }
+writer.write(change.orElseThrow(), status -> {
             status.allowedCommit = asked.get().commit;
             status.allowedBy = person.get();
         });
@@ -221,16 +215,12 @@ final class CommentCommands {
                                 && change.getStatus().stop != null
                                 && ChangeGroup.phase(change) == Phase.Failed))
                 .toList();
-        if (stoppable.isEmpty()) {
-            return PullRequestNotices.reply(CommandProblem.NOTHING_TO_STOP, "");
-        }
+        
         List<String> others = stoppable.stream()
                 .map(ChangeGroup::stack)
                 .filter(stack -> !discussion.isApprover(command.author(), stack))
                 .toList();
-        return others.size() < stoppable.size()
-                ? PullRequestNotices.stopping(stop.kill(), others)
-                : PullRequestNotices.reply(CommandProblem.MAY_NOT_STOP, "");
+        return CommandFlow.stop(stoppable.size(), others.size()).map(problem -> PullRequestNotices.reply(problem, "")).orElseGet(() -> PullRequestNotices.stopping(stop.kill(), others));
     }
 
     private String withdraw(Discussion discussion, CommentCommand command, List<InfrastructureChange> changes) {

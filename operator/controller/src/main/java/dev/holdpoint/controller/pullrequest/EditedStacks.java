@@ -1,5 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.core.flow.pullrequest.PlanGroup;
+import java.util.stream.Stream;
 import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -21,33 +23,11 @@ record EditedStacks(Optional<String> next, Optional<StackSelection> selection, N
         ChangeContext context = subject.context();
         List<AffectedStacks.Affected> affected =
                 subject.parts().stacks().of(context, context.baseHead(), subject.source(), edited);
-        Optional<AffectedStacks.Affected> next =
-                retried(subject, affected).or(() -> affected.stream().findFirst());
-        return new EditedStacks(
-                next.map(it -> it.stack().name()),
-                together(subject, affected)
-                        .or(() -> next.filter(it ->
-                                        PullRequestAuthors.arePlanned(it.stack().spec()))
-                                .map(StackSelection::alone)),
-                new NewRootModules(subject, context.baseHead(), edited, affected));
-    }
-
-    /**
-     * A group has no linked pull request, so a fork's stacks are planned one after another. Stacks that observe need no push, and are
-     * planned together once no other stack is left.
-     */
-    private static Optional<StackSelection> together(IntakeSubject subject, List<AffectedStacks.Affected> affected) {
-        Function<Boolean, Optional<StackSelection>> select = observes -> StackSelection.together(
-                        affected,
-                        subject.group(),
-                        name -> subject.parts().stacks().installed(subject.context(), name),
-                        stack -> PullRequestAuthors.arePlanned(stack) && stack.observes() == observes)
-                .filter(selection -> subject.failed().isEmpty());
-        return select.apply(false)
-                .filter(selection -> subject.mayPush())
-                .or(() -> affected.stream().allMatch(it -> it.stack().spec().observes())
-                        ? select.apply(true)
-                        : Optional.empty());
+        List<AffectedStacks.Affected> ordered = Stream.concat(retried(subject, affected).stream(), affected.stream()).toList();
+ return new EditedStacks(ordered.stream().findFirst().map(it -> it.stack().name()),
+ StackSelection.of(ordered, subject.group(), name -> subject.parts().stacks().installed(context, name), PullRequestAuthors::arePlanned,
+  (stacks, left) -> PlanGroup.of(stacks, left, subject.failed().isPresent(), subject::mayPush)),
+ new NewRootModules(subject, context.baseHead(), edited, affected));
     }
 
     private static Optional<RecordedStack> recorded(IntakeSubject subject, String name) {

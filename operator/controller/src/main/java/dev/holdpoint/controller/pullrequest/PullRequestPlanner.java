@@ -1,5 +1,10 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.core.approval.ForgeAccount;
+import java.util.Collections;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.reconcile.edits.PullRequestAuthors;
+import dev.holdpoint.core.flow.pullrequest.PlanPermission;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.ParentChange;
@@ -60,9 +65,14 @@ record PullRequestPlanner(
 
     /** A split change has only the edits of its requester, whom each stack must list. */
     private PlanPermission permission(Affected stack) {
-        return subject.split()
-                ? new PlanPermission(true, Optional.empty())
-                : PlanPermission.of(subject.discussion(), stack.stack(), subject.source(), pushers.get(), commands);
+        if (subject.split()) { return PlanPermission.NOT_NEEDED; }
+ CommentCommands.Discussion discussion = subject.discussion();
+ Roster roster = subject.context().settings().roster();
+ List<ForgeAccount> authors = Stream.concat(pushers.get().stream(), Stream.of(subject.pull().author()).filter(any -> !subject.pull().own())).map(discussion::account).toList();
+ Set<String> involved = roster.isSolo() ? Set.of() : authors.stream().flatMap(it -> roster.behind(it).stream()).collect(Collectors.toSet());
+ return PlanPermission.of(!subject.pull().head().isEmpty() && authors.stream().allMatch(it -> PullRequestAuthors.isTrusted(roster, stack.stack().spec(), it)), subject.pull().own(),
+  commands.stream().filter(it -> discussion.isApprover(it.author(), stack.stack().name()))
+  .flatMap(it -> it.request() instanceof CommentCommand.Plan plan ? Stream.of(new PlanPermission.Request(it.author(), plan.commit().equals(Optional.of(subject.source())), !Collections.disjoint(involved, roster.behind(discussion.account(it.author()))))) : Stream.empty()).toList());
     }
 
     void plan(Optional<CommentCommand.Plan> command) {

@@ -1,5 +1,10 @@
 package dev.holdpoint.controller.pullrequest;
 
+import java.util.Map;
+import dev.holdpoint.core.flow.pullrequest.PlanGroup;
+import java.util.HashMap;
+import java.util.stream.Stream;
+import java.util.function.BiFunction;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.controller.pullrequest.AffectedStacks.Affected;
@@ -25,41 +30,27 @@ import java.util.stream.Collectors;
  */
 record StackSelection(List<Affected> stacks, List<String> group, int followUp) {
 
-    static StackSelection alone(Affected stack) {
-        return new StackSelection(List.of(stack), List.of(), 0);
-    }
-
     /**
-     * The stacks to plan together: those that may edit the files that they use, and those that the last group left unapplied.
-     * Empty if that is one stack with nothing left over, or more stacks than one approval can cover.
+     * Gives each stack of a {@link PlanGroup} its files.
      *
      * @param last the pull request's newest changes
      * @param installed finds a signed stack by its name
      */
-    static Optional<StackSelection> together(
-            List<Affected> affected,
-            Optional<ChangeGroup> last,
-            Function<String, Optional<RecordedStack>> installed,
-            Predicate<StackSpec> takesPart) {
+    static Optional<StackSelection> of(List<Affected> affected, Optional<ChangeGroup> last, Function<String, Optional<RecordedStack>> installed,
+            Predicate<StackSpec> takesPart, BiFunction<List<PlanGroup.Candidate>, PlanGroup.Left, Optional<PlanGroup>> decision) {
         int followUp = last.map(StackSelection::followUp).orElse(0);
-        List<String> left = followUp == 0 ? List.of() : last.orElseThrow().unappliedStacks();
-        NavigableMap<String, Affected> stacks = new TreeMap<>();
-        // A stack that was left may have no edit any more: its inputs were merged with another stack's.
-        left.forEach(name -> installed.apply(name).ifPresent(stack -> stacks.put(name, new Affected(stack))));
-        affected.stream()
-                .filter(it -> it.editable() || left.contains(it.stack().name()))
-                .forEach(it -> stacks.put(it.stack().name(), it));
-        stacks.values().removeIf(it -> !takesPart.test(it.stack().spec()));
-        boolean follows = left.stream().anyMatch(stacks::containsKey);
-        if ((stacks.size() < 2 && !follows) || stacks.size() > CombinedStatement.MAX_SECTIONS) {
-            return Optional.empty();
-        }
-        Set<String> used =
-                stacks.values().stream().flatMap(it -> it.inputs().stream()).collect(Collectors.toSet());
-        return Optional.of(new StackSelection(
-                stacks.values().stream().map(it -> withoutOthers(it, used)).toList(),
-                List.copyOf(stacks.keySet()),
-                follows ? followUp : 0));
+        List<Affected> left = followUp == 0 ? List.of() : last.orElseThrow().unappliedStacks().stream().flatMap(name -> installed.apply(name).stream()).map(Affected::new).toList();
+        Map<String, Affected> byName = new HashMap<>();
+        Stream.concat(left.stream(), affected.stream()).forEach(it -> byName.put(it.stack().name(), it));
+        return decision.apply(candidates(affected, takesPart), new PlanGroup.Left(candidates(left, takesPart), followUp)).map(group -> {
+            List<Affected> stacks = group.stacks().stream().map(byName::get).toList();
+            Set<String> used = stacks.stream().flatMap(it -> it.inputs().stream()).collect(Collectors.toSet());
+            return new StackSelection(stacks.stream().map(it -> withoutOthers(it, used)).toList(), group.together() ? group.stacks() : List.of(), group.followUp());
+        });
+    }
+
+    private static List<PlanGroup.Candidate> candidates(List<Affected> stacks, Predicate<StackSpec> takesPart) {
+        return stacks.stream().map(it -> new PlanGroup.Candidate(it.stack().name(), takesPart.test(it.stack().spec()), it.stack().spec().observes(), it.editable())).toList();
     }
 
     private static int followUp(ChangeGroup last) {
