@@ -186,6 +186,10 @@ spec:
                 - Evaluation
                 - Standard
                 type: string
+              rosterPin:
+                description: "The installation for which this version is signed. Required by pull request, so that signatures for another installation do not count; the CLI sets it."
+                maxLength: 64
+                type: string
               settingsQuorum:
                 description: Overrides the profile's number of signatures for a kind of settings.
                 items:
@@ -239,7 +243,7 @@ spec:
             type: object
             description: The definition of this ApproverRoster.
             x-kubernetes-validations:
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.agents) == has(oldSelf.agents) && (!has(self.agents) || self.agents == oldSelf.agents) && self.people == oldSelf.people && self.profile == oldSelf.profile && has(self.settingsQuorum) == has(oldSelf.settingsQuorum) && (!has(self.settingsQuorum) || self.settingsQuorum == oldSelf.settingsQuorum) && self.settingsSigners == oldSelf.settingsSigners && has(self.solo) == has(oldSelf.solo) && (!has(self.solo) || self.solo == oldSelf.solo))
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.agents) == has(oldSelf.agents) && (!has(self.agents) || self.agents == oldSelf.agents) && self.people == oldSelf.people && self.profile == oldSelf.profile && has(self.rosterPin) == has(oldSelf.rosterPin) && (!has(self.rosterPin) || self.rosterPin == oldSelf.rosterPin) && has(self.settingsQuorum) == has(oldSelf.settingsQuorum) && (!has(self.settingsQuorum) || self.settingsQuorum == oldSelf.settingsQuorum) && self.settingsSigners == oldSelf.settingsSigners && has(self.solo) == has(oldSelf.solo) && (!has(self.solo) || self.solo == oldSelf.solo))
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
           status:
@@ -535,6 +539,26 @@ spec:
               observedGeneration:
                 description: The generation that this status describes.
                 type: integer
+              undelivered:
+                description: "On a ChangeRepository only: the settings in settingsPath that are merged and not in force. Written by the attestor."
+                items:
+                  properties:
+                    fingerprint:
+                      description: "For a signed version that waits 24 hours: its fingerprint."
+                      maxLength: 64
+                      type: string
+                    message:
+                      description: "The document or file, and why it is not in force."
+                      maxLength: 1000
+                      type: string
+                    until:
+                      description: "The end of that wait, in RFC 3339."
+                      maxLength: 32
+                      type: string
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
             description: The observed state of this ApproverRoster. Written by Holdpoint.
         type: object

@@ -171,6 +171,11 @@ spec:
                 required:
                 - stacks
                 type: object
+              settingsPath:
+                description: "The folder of the base branch from which Holdpoint puts signed rosters, policies, guards and stacks in force, such as .holdpoint/settings."
+                maxLength: 64
+                pattern: "^\\.holdpoint/settings[-a-z0-9]*$"
+                type: string
               signatures:
                 description: SSH signatures over these settings. Add one with holdpoint settings sign.
                 items:
@@ -245,7 +250,7 @@ spec:
             type: object
             description: The definition of this ChangeRepository.
             x-kubernetes-validations:
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.attestorKey == oldSelf.attestorKey && self.baseBranch == oldSelf.baseBranch && has(self.caBundle) == has(oldSelf.caBundle) && (!has(self.caBundle) || self.caBundle == oldSelf.caBundle) && has(self.commits) == has(oldSelf.commits) && (!has(self.commits) || self.commits == oldSelf.commits) && has(self.forge) == has(oldSelf.forge) && (!has(self.forge) || self.forge == oldSelf.forge) && has(self.hostKey) == has(oldSelf.hostKey) && (!has(self.hostKey) || self.hostKey == oldSelf.hostKey) && self.operatorKey == oldSelf.operatorKey && has(self.recovery) == has(oldSelf.recovery) && (!has(self.recovery) || self.recovery == oldSelf.recovery) && has(self.stateCopies) == has(oldSelf.stateCopies) && (!has(self.stateCopies) || self.stateCopies == oldSelf.stateCopies) && self.url == oldSelf.url)
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && self.attestorKey == oldSelf.attestorKey && self.baseBranch == oldSelf.baseBranch && has(self.caBundle) == has(oldSelf.caBundle) && (!has(self.caBundle) || self.caBundle == oldSelf.caBundle) && has(self.commits) == has(oldSelf.commits) && (!has(self.commits) || self.commits == oldSelf.commits) && has(self.forge) == has(oldSelf.forge) && (!has(self.forge) || self.forge == oldSelf.forge) && has(self.hostKey) == has(oldSelf.hostKey) && (!has(self.hostKey) || self.hostKey == oldSelf.hostKey) && self.operatorKey == oldSelf.operatorKey && has(self.recovery) == has(oldSelf.recovery) && (!has(self.recovery) || self.recovery == oldSelf.recovery) && has(self.settingsPath) == has(oldSelf.settingsPath) && (!has(self.settingsPath) || self.settingsPath == oldSelf.settingsPath) && has(self.stateCopies) == has(oldSelf.stateCopies) && (!has(self.stateCopies) || self.stateCopies == oldSelf.stateCopies) && self.url == oldSelf.url)
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
           status:
@@ -541,6 +546,26 @@ spec:
               observedGeneration:
                 description: The generation that this status describes.
                 type: integer
+              undelivered:
+                description: "On a ChangeRepository only: the settings in settingsPath that are merged and not in force. Written by the attestor."
+                items:
+                  properties:
+                    fingerprint:
+                      description: "For a signed version that waits 24 hours: its fingerprint."
+                      maxLength: 64
+                      type: string
+                    message:
+                      description: "The document or file, and why it is not in force."
+                      maxLength: 1000
+                      type: string
+                    until:
+                      description: "The end of that wait, in RFC 3339."
+                      maxLength: 32
+                      type: string
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
             description: The observed state of this ChangeRepository. Written by Holdpoint.
         type: object

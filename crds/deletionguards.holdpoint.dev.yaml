@@ -144,6 +144,10 @@ spec:
                 description: Why these resources are guarded.
                 maxLength: 1024
                 type: string
+              rosterPin:
+                description: "The installation for which this version is signed. Required by pull request, so that signatures for another installation do not count; the CLI sets it."
+                maxLength: 64
+                type: string
               signatures:
                 description: SSH signatures over these settings. Add one with holdpoint settings sign.
                 items:
@@ -183,7 +187,7 @@ spec:
             - message: "holdpoint/S1: a guard names what it covers; give addresses, types or holds"
               rule: has(self.addresses) || has(self.types) || has(self.holds)
               reason: FieldValueForbidden
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.addresses) == has(oldSelf.addresses) && (!has(self.addresses) || self.addresses == oldSelf.addresses) && has(self.holds) == has(oldSelf.holds) && (!has(self.holds) || self.holds == oldSelf.holds) && has(self.lifts) == has(oldSelf.lifts) && (!has(self.lifts) || self.lifts == oldSelf.lifts) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason == oldSelf.reason) && self.stack == oldSelf.stack && has(self.types) == has(oldSelf.types) && (!has(self.types) || self.types == oldSelf.types))
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.addresses) == has(oldSelf.addresses) && (!has(self.addresses) || self.addresses == oldSelf.addresses) && has(self.holds) == has(oldSelf.holds) && (!has(self.holds) || self.holds == oldSelf.holds) && has(self.lifts) == has(oldSelf.lifts) && (!has(self.lifts) || self.lifts == oldSelf.lifts) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason == oldSelf.reason) && has(self.rosterPin) == has(oldSelf.rosterPin) && (!has(self.rosterPin) || self.rosterPin == oldSelf.rosterPin) && self.stack == oldSelf.stack && has(self.types) == has(oldSelf.types) && (!has(self.types) || self.types == oldSelf.types))
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
             description: The definition of this DeletionGuard.
@@ -499,6 +503,26 @@ spec:
               observedGeneration:
                 description: The generation that this status describes.
                 type: integer
+              undelivered:
+                description: "On a ChangeRepository only: the settings in settingsPath that are merged and not in force. Written by the attestor."
+                items:
+                  properties:
+                    fingerprint:
+                      description: "For a signed version that waits 24 hours: its fingerprint."
+                      maxLength: 64
+                      type: string
+                    message:
+                      description: "The document or file, and why it is not in force."
+                      maxLength: 1000
+                      type: string
+                    until:
+                      description: "The end of that wait, in RFC 3339."
+                      maxLength: 32
+                      type: string
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
             description: The observed state of this DeletionGuard. Written by Holdpoint.
         type: object

@@ -440,6 +440,10 @@ spec:
                 maxItems: 64
                 type: array
                 x-kubernetes-list-type: atomic
+              movedFrom:
+                description: "The folder of the root module before it was renamed. Until the rename is merged, the stack reads and edits that folder."
+                maxLength: 512
+                type: string
               observe:
                 description: "Makes the stack only plan, against the state in this backend. Reviews are advice, and nothing is approved, applied or merged."
                 properties:
@@ -638,10 +642,25 @@ spec:
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: atomic
+              requiredGuards:
+                description: Guards without which a pull request does not put this stack in force. The CLI sets it for a new stack.
+                items:
+                  maxLength: 63
+                  type: string
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
+              retired:
+                description: "Stops all plans. The stack keeps its last state and its guards, and its folder may be deleted."
+                type: boolean
               reviewedCommit:
                 description: "For a stack with secrets and the trigger BaseBranch: an unapplied commit of the base branch whose use of secrets the signers have reviewed. Plans may use secrets as that commit does."
                 maxLength: 40
                 pattern: "^[0-9a-f]{40}$"
+                type: string
+              rosterPin:
+                description: "The installation for which this version is signed. Required by pull request, so that signatures for another installation do not count; the CLI sets it."
+                maxLength: 64
                 type: string
               secrets:
                 description: Kubernetes Secrets as variables or environment. Requires encrypted plans and state.
@@ -894,7 +913,7 @@ spec:
             - message: "holdpoint/S1: observe needs capabilities, so that the base branch does not count as reviewed; add capabilities"
               rule: '!has(self.observe) || has(self.capabilities)'
               reason: FieldValueForbidden
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.accounts) == has(oldSelf.accounts) && (!has(self.accounts) || self.accounts == oldSelf.accounts) && has(self.capabilities) == has(oldSelf.capabilities) && (!has(self.capabilities) || self.capabilities == oldSelf.capabilities) && has(self.cloud) == has(oldSelf.cloud) && (!has(self.cloud) || self.cloud == oldSelf.cloud) && has(self.disposable) == has(oldSelf.disposable) && (!has(self.disposable) || self.disposable == oldSelf.disposable) && has(self.drafts) == has(oldSelf.drafts) && (!has(self.drafts) || self.drafts == oldSelf.drafts) && has(self.drift) == has(oldSelf.drift) && (!has(self.drift) || self.drift == oldSelf.drift) && has(self.encodedValues) == has(oldSelf.encodedValues) && (!has(self.encodedValues) || self.encodedValues == oldSelf.encodedValues) && self.engine == oldSelf.engine && has(self.existingState) == has(oldSelf.existingState) && (!has(self.existingState) || self.existingState == oldSelf.existingState) && has(self.floor) == has(oldSelf.floor) && (!has(self.floor) || self.floor == oldSelf.floor) && has(self.forgeReviews) == has(oldSelf.forgeReviews) && (!has(self.forgeReviews) || self.forgeReviews == oldSelf.forgeReviews) && has(self.gate) == has(oldSelf.gate) && (!has(self.gate) || self.gate == oldSelf.gate) && has(self.limits) == has(oldSelf.limits) && (!has(self.limits) || self.limits == oldSelf.limits) && has(self.moduleDownloads) == has(oldSelf.moduleDownloads) && (!has(self.moduleDownloads) || self.moduleDownloads == oldSelf.moduleDownloads) && has(self.modules) == has(oldSelf.modules) && (!has(self.modules) || self.modules == oldSelf.modules) && has(self.observe) == has(oldSelf.observe) && (!has(self.observe) || self.observe == oldSelf.observe) && has(self.outputConsumers) == has(oldSelf.outputConsumers) && (!has(self.outputConsumers) || self.outputConsumers == oldSelf.outputConsumers) && has(self.outputReaders) == has(oldSelf.outputReaders) && (!has(self.outputReaders) || self.outputReaders == oldSelf.outputReaders) && has(self.path) == has(oldSelf.path) && (!has(self.path) || self.path == oldSelf.path) && has(self.permits) == has(oldSelf.permits) && (!has(self.permits) || self.permits == oldSelf.permits) && self.policies == oldSelf.policies && has(self.providerDownloads) == has(oldSelf.providerDownloads) && (!has(self.providerDownloads) || self.providerDownloads == oldSelf.providerDownloads) && has(self.providers) == has(oldSelf.providers) && (!has(self.providers) || self.providers == oldSelf.providers) && has(self.publishInventory) == has(oldSelf.publishInventory) && (!has(self.publishInventory) || self.publishInventory == oldSelf.publishInventory) && has(self.publishPlanJson) == has(oldSelf.publishPlanJson) && (!has(self.publishPlanJson) || self.publishPlanJson == oldSelf.publishPlanJson) && has(self.recoveryPoints) == has(oldSelf.recoveryPoints) && (!has(self.recoveryPoints) || self.recoveryPoints == oldSelf.recoveryPoints) && has(self.remoteStates) == has(oldSelf.remoteStates) && (!has(self.remoteStates) || self.remoteStates == oldSelf.remoteStates) && self.repository == oldSelf.repository && self.requesters == oldSelf.requesters && has(self.reviewedCommit) == has(oldSelf.reviewedCommit) && (!has(self.reviewedCommit) || self.reviewedCommit == oldSelf.reviewedCommit) && has(self.secrets) == has(oldSelf.secrets) && (!has(self.secrets) || self.secrets == oldSelf.secrets) && has(self.sharedPaths) == has(oldSelf.sharedPaths) && (!has(self.sharedPaths) || self.sharedPaths == oldSelf.sharedPaths) && self.stage == oldSelf.stage && has(self.staging) == has(oldSelf.staging) && (!has(self.staging) || self.staging == oldSelf.staging) && has(self.terragrunt) == has(oldSelf.terragrunt) && (!has(self.terragrunt) || self.terragrunt == oldSelf.terragrunt) && has(self.tools) == has(oldSelf.tools) && (!has(self.tools) || self.tools == oldSelf.tools) && has(self.triggers) == has(oldSelf.triggers) && (!has(self.triggers) || self.triggers == oldSelf.triggers) && has(self.upstreams) == has(oldSelf.upstreams) && (!has(self.upstreams) || self.upstreams == oldSelf.upstreams) && has(self.varFiles) == has(oldSelf.varFiles) && (!has(self.varFiles) || self.varFiles == oldSelf.varFiles) && has(self.variables) == has(oldSelf.variables) && (!has(self.variables) || self.variables == oldSelf.variables) && has(self.workspace) == has(oldSelf.workspace) && (!has(self.workspace) || self.workspace == oldSelf.workspace))
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.accounts) == has(oldSelf.accounts) && (!has(self.accounts) || self.accounts == oldSelf.accounts) && has(self.capabilities) == has(oldSelf.capabilities) && (!has(self.capabilities) || self.capabilities == oldSelf.capabilities) && has(self.cloud) == has(oldSelf.cloud) && (!has(self.cloud) || self.cloud == oldSelf.cloud) && has(self.disposable) == has(oldSelf.disposable) && (!has(self.disposable) || self.disposable == oldSelf.disposable) && has(self.drafts) == has(oldSelf.drafts) && (!has(self.drafts) || self.drafts == oldSelf.drafts) && has(self.drift) == has(oldSelf.drift) && (!has(self.drift) || self.drift == oldSelf.drift) && has(self.encodedValues) == has(oldSelf.encodedValues) && (!has(self.encodedValues) || self.encodedValues == oldSelf.encodedValues) && self.engine == oldSelf.engine && has(self.existingState) == has(oldSelf.existingState) && (!has(self.existingState) || self.existingState == oldSelf.existingState) && has(self.floor) == has(oldSelf.floor) && (!has(self.floor) || self.floor == oldSelf.floor) && has(self.forgeReviews) == has(oldSelf.forgeReviews) && (!has(self.forgeReviews) || self.forgeReviews == oldSelf.forgeReviews) && has(self.gate) == has(oldSelf.gate) && (!has(self.gate) || self.gate == oldSelf.gate) && has(self.limits) == has(oldSelf.limits) && (!has(self.limits) || self.limits == oldSelf.limits) && has(self.moduleDownloads) == has(oldSelf.moduleDownloads) && (!has(self.moduleDownloads) || self.moduleDownloads == oldSelf.moduleDownloads) && has(self.modules) == has(oldSelf.modules) && (!has(self.modules) || self.modules == oldSelf.modules) && has(self.movedFrom) == has(oldSelf.movedFrom) && (!has(self.movedFrom) || self.movedFrom == oldSelf.movedFrom) && has(self.observe) == has(oldSelf.observe) && (!has(self.observe) || self.observe == oldSelf.observe) && has(self.outputConsumers) == has(oldSelf.outputConsumers) && (!has(self.outputConsumers) || self.outputConsumers == oldSelf.outputConsumers) && has(self.outputReaders) == has(oldSelf.outputReaders) && (!has(self.outputReaders) || self.outputReaders == oldSelf.outputReaders) && has(self.path) == has(oldSelf.path) && (!has(self.path) || self.path == oldSelf.path) && has(self.permits) == has(oldSelf.permits) && (!has(self.permits) || self.permits == oldSelf.permits) && self.policies == oldSelf.policies && has(self.providerDownloads) == has(oldSelf.providerDownloads) && (!has(self.providerDownloads) || self.providerDownloads == oldSelf.providerDownloads) && has(self.providers) == has(oldSelf.providers) && (!has(self.providers) || self.providers == oldSelf.providers) && has(self.publishInventory) == has(oldSelf.publishInventory) && (!has(self.publishInventory) || self.publishInventory == oldSelf.publishInventory) && has(self.publishPlanJson) == has(oldSelf.publishPlanJson) && (!has(self.publishPlanJson) || self.publishPlanJson == oldSelf.publishPlanJson) && has(self.recoveryPoints) == has(oldSelf.recoveryPoints) && (!has(self.recoveryPoints) || self.recoveryPoints == oldSelf.recoveryPoints) && has(self.remoteStates) == has(oldSelf.remoteStates) && (!has(self.remoteStates) || self.remoteStates == oldSelf.remoteStates) && self.repository == oldSelf.repository && self.requesters == oldSelf.requesters && has(self.requiredGuards) == has(oldSelf.requiredGuards) && (!has(self.requiredGuards) || self.requiredGuards == oldSelf.requiredGuards) && has(self.retired) == has(oldSelf.retired) && (!has(self.retired) || self.retired == oldSelf.retired) && has(self.reviewedCommit) == has(oldSelf.reviewedCommit) && (!has(self.reviewedCommit) || self.reviewedCommit == oldSelf.reviewedCommit) && has(self.rosterPin) == has(oldSelf.rosterPin) && (!has(self.rosterPin) || self.rosterPin == oldSelf.rosterPin) && has(self.secrets) == has(oldSelf.secrets) && (!has(self.secrets) || self.secrets == oldSelf.secrets) && has(self.sharedPaths) == has(oldSelf.sharedPaths) && (!has(self.sharedPaths) || self.sharedPaths == oldSelf.sharedPaths) && self.stage == oldSelf.stage && has(self.staging) == has(oldSelf.staging) && (!has(self.staging) || self.staging == oldSelf.staging) && has(self.terragrunt) == has(oldSelf.terragrunt) && (!has(self.terragrunt) || self.terragrunt == oldSelf.terragrunt) && has(self.tools) == has(oldSelf.tools) && (!has(self.tools) || self.tools == oldSelf.tools) && has(self.triggers) == has(oldSelf.triggers) && (!has(self.triggers) || self.triggers == oldSelf.triggers) && has(self.upstreams) == has(oldSelf.upstreams) && (!has(self.upstreams) || self.upstreams == oldSelf.upstreams) && has(self.varFiles) == has(oldSelf.varFiles) && (!has(self.varFiles) || self.varFiles == oldSelf.varFiles) && has(self.variables) == has(oldSelf.variables) && (!has(self.variables) || self.variables == oldSelf.variables) && has(self.workspace) == has(oldSelf.workspace) && (!has(self.workspace) || self.workspace == oldSelf.workspace))
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
             description: The definition of this InfrastructureStack.
@@ -1191,6 +1210,26 @@ spec:
               observedGeneration:
                 description: The generation that this status describes.
                 type: integer
+              undelivered:
+                description: "On a ChangeRepository only: the settings in settingsPath that are merged and not in force. Written by the attestor."
+                items:
+                  properties:
+                    fingerprint:
+                      description: "For a signed version that waits 24 hours: its fingerprint."
+                      maxLength: 64
+                      type: string
+                    message:
+                      description: "The document or file, and why it is not in force."
+                      maxLength: 1000
+                      type: string
+                    until:
+                      description: "The end of that wait, in RFC 3339."
+                      maxLength: 32
+                      type: string
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
             description: The observed state of this InfrastructureStack. Written by Holdpoint.
         type: object

@@ -185,6 +185,13 @@ rules:
 - apiGroups: [holdpoint.dev]
   resources: [infrastructurestacks/status, changerepositories/status, changepolicies/status, approverrosters/status, deletionguards/status]
   verbs: [get, update, patch]
+# Delivers signed settings from Git.
+- apiGroups: [holdpoint.dev]
+  resources: [infrastructurestacks, changepolicies, deletionguards]
+  verbs: [create, update]
+- apiGroups: [holdpoint.dev]
+  resources: [approverrosters]
+  verbs: [update]
 - apiGroups: ["", events.k8s.io]
   resources: [events]
   verbs: [create, patch]

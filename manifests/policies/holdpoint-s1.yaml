@@ -59,11 +59,14 @@ spec:
     - name: edited
       expression: variables.created || object.spec != oldObject.spec
   validations:
-    - expression: '!(variables.settings || variables.state) || variables.status || !variables.edited || variables.installer || (variables.state && variables.created && variables.attestor)'
+    - expression: "!(variables.settings || variables.state) || variables.status || !variables.edited || variables.installer || (variables.attestor && (variables.state ? variables.created : request.resource.resource != 'changerepositories' && (request.resource.resource != 'approverrosters' || !variables.created)))"
       message: "holdpoint/S1: settings are written by the installer, in a version that people signed (holdpoint settings sign); sign it and have the installer apply it"
       reason: Forbidden
     - expression: '!variables.settings || !variables.status || variables.controller || variables.attestor'
       message: "holdpoint/S1: the status of settings is written by the controller and the attestor; edit its spec"
+      reason: Forbidden
+    - expression: request.resource.resource != 'changerepositories' || !variables.status || variables.attestor || object.?status.?undelivered == oldObject.?status.?undelivered
+      message: "holdpoint/S1: only the attestor writes status.undelivered, which has the end of a wait; leave it as it is"
       reason: Forbidden
     - expression: "!variables.exception || !variables.status || (request.userInfo.username == 'system:serviceaccount:holdpoint-system:canary' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())"
       message: "holdpoint/S1: whether an exception was used is written by the canary; `holdpoint doctor` says what it sees"

@@ -158,6 +158,10 @@ spec:
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: atomic
+              rosterPin:
+                description: "The installation for which this version is signed. Required by pull request, so that signatures for another installation do not count; the CLI sets it."
+                maxLength: 64
+                type: string
               roundHours:
                 description: "Hours until an undecided round expires. Default: 72."
                 maximum: 2160.0
@@ -436,7 +440,7 @@ spec:
             type: object
             description: The definition of this ChangePolicy.
             x-kubernetes-validations:
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.catalog) == has(oldSelf.catalog) && (!has(self.catalog) || self.catalog == oldSelf.catalog) && has(self.freezes) == has(oldSelf.freezes) && (!has(self.freezes) || self.freezes == oldSelf.freezes) && has(self.keepApprovals) == has(oldSelf.keepApprovals) && (!has(self.keepApprovals) || self.keepApprovals == oldSelf.keepApprovals) && has(self.maintenance) == has(oldSelf.maintenance) && (!has(self.maintenance) || self.maintenance == oldSelf.maintenance) && has(self.massDestroy) == has(oldSelf.massDestroy) && (!has(self.massDestroy) || self.massDestroy == oldSelf.massDestroy) && has(self.releases) == has(oldSelf.releases) && (!has(self.releases) || self.releases == oldSelf.releases) && has(self.roundHours) == has(oldSelf.roundHours) && (!has(self.roundHours) || self.roundHours == oldSelf.roundHours) && has(self.rules) == has(oldSelf.rules) && (!has(self.rules) || self.rules == oldSelf.rules) && has(self.standing) == has(oldSelf.standing) && (!has(self.standing) || self.standing == oldSelf.standing) && has(self.stateRetention) == has(oldSelf.stateRetention) && (!has(self.stateRetention) || self.stateRetention == oldSelf.stateRetention) && has(self.tiers) == has(oldSelf.tiers) && (!has(self.tiers) || self.tiers == oldSelf.tiers) && has(self.windows) == has(oldSelf.windows) && (!has(self.windows) || self.windows == oldSelf.windows))
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.catalog) == has(oldSelf.catalog) && (!has(self.catalog) || self.catalog == oldSelf.catalog) && has(self.freezes) == has(oldSelf.freezes) && (!has(self.freezes) || self.freezes == oldSelf.freezes) && has(self.keepApprovals) == has(oldSelf.keepApprovals) && (!has(self.keepApprovals) || self.keepApprovals == oldSelf.keepApprovals) && has(self.maintenance) == has(oldSelf.maintenance) && (!has(self.maintenance) || self.maintenance == oldSelf.maintenance) && has(self.massDestroy) == has(oldSelf.massDestroy) && (!has(self.massDestroy) || self.massDestroy == oldSelf.massDestroy) && has(self.releases) == has(oldSelf.releases) && (!has(self.releases) || self.releases == oldSelf.releases) && has(self.rosterPin) == has(oldSelf.rosterPin) && (!has(self.rosterPin) || self.rosterPin == oldSelf.rosterPin) && has(self.roundHours) == has(oldSelf.roundHours) && (!has(self.roundHours) || self.roundHours == oldSelf.roundHours) && has(self.rules) == has(oldSelf.rules) && (!has(self.rules) || self.rules == oldSelf.rules) && has(self.standing) == has(oldSelf.standing) && (!has(self.standing) || self.standing == oldSelf.standing) && has(self.stateRetention) == has(oldSelf.stateRetention) && (!has(self.stateRetention) || self.stateRetention == oldSelf.stateRetention) && has(self.tiers) == has(oldSelf.tiers) && (!has(self.tiers) || self.tiers == oldSelf.tiers) && has(self.windows) == has(oldSelf.windows) && (!has(self.windows) || self.windows == oldSelf.windows))
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
           status:
@@ -732,6 +736,26 @@ spec:
               observedGeneration:
                 description: The generation that this status describes.
                 type: integer
+              undelivered:
+                description: "On a ChangeRepository only: the settings in settingsPath that are merged and not in force. Written by the attestor."
+                items:
+                  properties:
+                    fingerprint:
+                      description: "For a signed version that waits 24 hours: its fingerprint."
+                      maxLength: 64
+                      type: string
+                    message:
+                      description: "The document or file, and why it is not in force."
+                      maxLength: 1000
+                      type: string
+                    until:
+                      description: "The end of that wait, in RFC 3339."
+                      maxLength: 32
+                      type: string
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
             description: The observed state of this ChangePolicy. Written by Holdpoint.
         type: object

@@ -45,6 +45,11 @@ record NewUser(Path home, Path kubeconfig, Path authority, Map<String, String> v
 
     /** Creates her key, adds it to her account, and clones the repository. */
     void signUp(GiteaServer gitea, String repository) throws IOException {
+        signUp(gitea, repository, "ada");
+    }
+
+    /** The same for another person. */
+    void signUp(GiteaServer gitea, String repository, String login) throws IOException {
         for (String tool : TOOLS) {
             link(Path.of(Command.of("sh", "-c", "command -v " + tool).run().strip()));
         }
@@ -52,19 +57,21 @@ record NewUser(Path home, Path kubeconfig, Path authority, Map<String, String> v
         Files.createDirectories(checkout());
         Files.writeString(home.resolve(".gitconfig"), """
                 [user]
-                name = Ada
-                email = ada@shop.example
+                name = %s
+                email = %s@shop.example
                 [http]
                 sslCAInfo = %s
                 [credential]
                 helper = store
-                """.formatted(authority));
+                """.formatted(
+                        Character.toUpperCase(login.charAt(0)) + login.substring(1), login, authority));
         Files.writeString(
-                home.resolve(".git-credentials"), "https://ada:" + gitea.token("ada") + "@" + gitea.host() + "\n");
+                home.resolve(".git-credentials"),
+                "https://" + login + ":" + gitea.token(login) + "@" + gitea.host() + "\n");
         type("ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519");
         gitea.admin()
                 .post(
-                        "/admin/users/ada/keys",
+                        "/admin/users/" + login + "/keys",
                         Map.of(
                                 "title",
                                 "laptop",

@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdpoint.cli.settings.SettingsCommand;
+import dev.holdpoint.cli.admin.SettingsCommand;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.BareCluster;
 import dev.holdpoint.e2e.cluster.ClientIdentity;

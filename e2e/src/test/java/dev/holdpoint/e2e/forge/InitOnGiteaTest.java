@@ -538,6 +538,8 @@ class InitOnGiteaTest {
                 "nobody-here",
                 "@" + ada,
                 "",
+                "~/infra/spare",
+                "~/stick/spare",
                 "maybe",
                 "",
                 "yes",
@@ -555,6 +557,8 @@ class InitOnGiteaTest {
                         "does not accept the token",
                         "must not get a token that can push",
                         "has no user nobody-here",
+                        "could get into Git",
+                        "off this machine now",
                         "--aws-account takes an account ID",
                         "AWS_REGION=eu-west-1");
         JsonNode written = InitWorkstation.spec(pc.folder.repository());

@@ -175,8 +175,7 @@ class MaintenanceJourneyTest extends OnWebapp {
     }
 
     private String lift(String refusal) {
-        return type("echo y | " + found("`(holdpoint guard lift [^`]*)`", refusal)
-                + " --data-not-needed 'It was never used'");
+        return lifted(found("`(holdpoint guard lift [^`]*)`", refusal) + " --data-not-needed 'It was never used'");
     }
 
     /** Holdpoint's last comment with this text. */

@@ -12,22 +12,26 @@ import dev.holdpoint.e2e.cluster.InstalledCluster;
 import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.NativeCluster;
 import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.dist.CliArchive;
 import dev.holdpoint.e2e.dist.ReleaseInfo;
 import dev.holdpoint.e2e.forge.GiteaServer;
 import dev.holdpoint.e2e.forge.GiteaSetup;
+import dev.holdpoint.e2e.forge.GiteaUser;
 import dev.holdpoint.e2e.image.Images;
 import dev.holdpoint.e2e.registry.LocalRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A journey that starts with an empty cluster, the example repository on Gitea, and Ada's machine with the CLI archive. */
@@ -35,6 +39,7 @@ abstract class OnEmptyCluster {
     static final Path ROOT =
             Path.of(System.getProperty("holdpoint.root", ".")).toAbsolutePath().normalize();
     static final String REPOSITORY = "/repos/" + ExampleShop.REPOSITORY;
+    static final Duration STEP = Duration.ofMinutes(5);
     static final String AS_AGENT = "holdpoint propose --kubeconfig ~/agent.kubeconfig";
 
     private final Cache cache = Cache.ofThisMachine();
@@ -159,5 +164,41 @@ abstract class OnEmptyCluster {
                         .output());
             }
         }
+    }
+
+    GiteaUser asAda() {
+        return gitea.user("ada");
+    }
+
+    static String path(String pull) {
+        return REPOSITORY + "/pulls/" + pull;
+    }
+
+    String head(String pull) {
+        return asAda().get(path(pull)).at("/head/sha").asText();
+    }
+
+    void awaitComment(String pull, String... texts) {
+        Wait.until(
+                "a comment on pull request " + pull + " has " + List.of(texts),
+                STEP,
+                () -> comments(pull).stream()
+                        .anyMatch(comment -> Stream.of(texts).allMatch(comment.replaceAll(" +", " ")::contains)));
+        System.err.println(String.join("\n", comments(pull)));
+    }
+
+    /** Returns the head once the comment has the plan, and the head's status asks for approvals. */
+    String awaitPlan(String pull, String diff) {
+        awaitComment(pull, diff);
+        Wait.until(
+                "the head of pull request " + pull + " awaits approval",
+                STEP,
+                () ->
+                        asAda()
+                                .get(REPOSITORY + "/commits/" + head(pull) + "/status")
+                                .findValuesAsText("description")
+                                .stream()
+                                .anyMatch(it -> it.contains("approval")));
+        return head(pull);
     }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A journey on pods that starts with {@code examples/webapp} in a mock AWS, and with {@code init} and {@code install} by one person. */
 abstract class OnWebapp {
@@ -113,5 +114,15 @@ abstract class OnWebapp {
         Matcher matcher = Pattern.compile(pattern).matcher(text);
         assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
         return matcher.group(1);
+    }
+
+    /** Runs a lift once to read its addresses, and again to type them. */
+    String lifted(String command) {
+        String addresses = Pattern.compile("Lift of \\S+ for (.+), until")
+                .matcher(ada.attempt(command + " </dev/null").output())
+                .results()
+                .map(it -> " '" + it.group(1) + "'")
+                .collect(Collectors.joining());
+        return ada.type("printf '%s\\n'" + addresses + " | " + command);
     }
 }

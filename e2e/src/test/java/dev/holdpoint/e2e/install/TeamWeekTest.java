@@ -3,13 +3,10 @@ package dev.holdpoint.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.e2e.cluster.Wait;
-import dev.holdpoint.e2e.forge.GiteaUser;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,7 +17,6 @@ class TeamWeekTest extends OnEmptyCluster {
     private static final String FILE = "live/dev/main.tf";
     private static final String CI = "ci/test";
     private static final String AGENT = " --kubeconfig ~/agent.kubeconfig";
-    private static final Duration STEP = Duration.ofMinutes(5);
     private static final String DEV = """
             resource "terraform_data" "api" {
               input = { replicas = 1 }
@@ -190,18 +186,6 @@ class TeamWeekTest extends OnEmptyCluster {
                 .isNotBlank();
     }
 
-    private GiteaUser asAda() {
-        return gitea.user("ada");
-    }
-
-    private static String path(String pull) {
-        return REPOSITORY + "/pulls/" + pull;
-    }
-
-    private String head(String pull) {
-        return asAda().get(path(pull)).at("/head/sha").asText();
-    }
-
     private String open(String branch, String title, String from, String to) throws IOException {
         ada.type("git fetch -q && git checkout -q --no-track -b " + branch + " origin/main");
         edit(FILE, from, to);
@@ -209,30 +193,6 @@ class TeamWeekTest extends OnEmptyCluster {
         return asAda().post(REPOSITORY + "/pulls", Map.of("head", branch, "base", "main", "title", title))
                 .path("number")
                 .asText();
-    }
-
-    private void awaitComment(String pull, String... texts) {
-        Wait.until(
-                "a comment on pull request " + pull + " has " + List.of(texts),
-                STEP,
-                () -> comments(pull).stream()
-                        .anyMatch(comment -> Stream.of(texts).allMatch(comment.replaceAll(" +", " ")::contains)));
-        System.err.println(String.join("\n", comments(pull)));
-    }
-
-    /** Returns the head once the comment has the plan, and the head's status asks for approvals. */
-    private String awaitPlan(String pull, String diff) {
-        awaitComment(pull, diff);
-        Wait.until(
-                "the head of pull request " + pull + " awaits approval",
-                STEP,
-                () ->
-                        asAda()
-                                .get(REPOSITORY + "/commits/" + head(pull) + "/status")
-                                .findValuesAsText("description")
-                                .stream()
-                                .anyMatch(it -> it.contains("approval")));
-        return head(pull);
     }
 
     private void ci(String pull, String state) {

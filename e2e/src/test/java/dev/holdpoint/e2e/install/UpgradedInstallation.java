@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.cli.settings.SettingsCommand;
+import dev.holdpoint.cli.admin.SettingsCommand;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;

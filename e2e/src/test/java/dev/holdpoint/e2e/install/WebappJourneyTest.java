@@ -80,9 +80,8 @@ class WebappJourneyTest extends OnWebapp {
             softly.assertThat(proposed.exit()).isEqualTo(4);
             softly.assertThat(review).contains("holdpoint guard lift --for ").doesNotContain("holdpoint approve");
             // WebappDatabaseRemovalTest goes on from here, because her key must be 24 hours old to approve.
-            softly.assertThat(ada.attempt("echo y | " + found("`(holdpoint guard lift [^`]*)`", review)
-                                    + " --backup webapp-last --taken now --restored now")
-                            .output())
+            softly.assertThat(lifted(found("`(holdpoint guard lift [^`]*)`", review)
+                            + " --backup webapp-last --taken now --restored now"))
                     .contains("The lift is in force.");
         } else {
             assertThat(proposed.exit()).as(proposed.output()).isZero();

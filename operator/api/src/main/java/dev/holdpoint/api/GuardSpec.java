@@ -26,6 +26,11 @@ public final class GuardSpec {
     @JsonPropertyDescription("SSH signatures over these settings. Add one with holdpoint settings sign.")
     public List<@Size(max = 4096) String> signatures;
 
+    @Size(max = 64)
+    @JsonPropertyDescription(
+            "The installation for which this version is signed. Required by pull request, so that signatures for another installation do not count; the CLI sets it.")
+    public String rosterPin;
+
     @Required
     @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
     @Size(max = 63)

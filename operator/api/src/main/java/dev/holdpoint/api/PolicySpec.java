@@ -22,6 +22,11 @@ public final class PolicySpec {
     @JsonPropertyDescription("SSH signatures over these settings. Add one with holdpoint settings sign.")
     public List<@Size(max = 4096) String> signatures;
 
+    @Size(max = 64)
+    @JsonPropertyDescription(
+            "The installation for which this version is signed. Required by pull request, so that signatures for another installation do not count; the CLI sets it.")
+    public String rosterPin;
+
     @Size(max = 5)
     @JsonPropertyDescription("Required approvals per tier. Tiers that are not listed keep their default.")
     public List<TierRule> tiers;

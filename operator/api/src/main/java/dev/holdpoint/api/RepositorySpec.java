@@ -64,4 +64,10 @@ public final class RepositorySpec {
     @JsonPropertyDescription(
             "A bucket for encrypted copies of the stacks' states. With it, no apply starts until the current state is copied.")
     public StateCopiesSpec stateCopies;
+
+    @Size(max = 64)
+    @Pattern("^\\.holdpoint/settings[-a-z0-9]*$")
+    @JsonPropertyDescription(
+            "The folder of the base branch from which Holdpoint puts signed rosters, policies, guards and stacks in force, such as .holdpoint/settings.")
+    public String settingsPath;
 }

@@ -21,6 +21,11 @@ public final class RosterSpec {
     @JsonPropertyDescription("SSH signatures over these settings. Add one with holdpoint settings sign.")
     public List<@Size(max = 4096) String> signatures;
 
+    @Size(max = 64)
+    @JsonPropertyDescription(
+            "The installation for which this version is signed. Required by pull request, so that signatures for another installation do not count; the CLI sets it.")
+    public String rosterPin;
+
     @Required
     @JsonPropertyDescription("Standard requires two signatures on settings; Evaluation requires one.")
     public RosterProfile profile;

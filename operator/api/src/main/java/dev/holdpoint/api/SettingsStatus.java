@@ -41,4 +41,9 @@ public class SettingsStatus {
     @JsonPropertyDescription(
             "On a ChangeRepository only: the latest check of each forge account and of the branch protection. Shown by holdpoint doctor.")
     public List<ForgeAuditStatus> forgeAudits;
+
+    @Size(max = 200)
+    @JsonPropertyDescription(
+            "On a ChangeRepository only: the settings in settingsPath that are merged and not in force. Written by the attestor.")
+    public List<UndeliveredSettings> undelivered;
 }

@@ -34,6 +34,11 @@ public final class StackSpec {
     @JsonPropertyDescription("SSH signatures over these settings. Add one with holdpoint settings sign.")
     public List<@Size(max = 4096) String> signatures;
 
+    @Size(max = 64)
+    @JsonPropertyDescription(
+            "The installation for which this version is signed. Required by pull request, so that signatures for another installation do not count; the CLI sets it.")
+    public String rosterPin;
+
     @Required
     @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
     @Size(max = 63)
@@ -201,6 +206,25 @@ public final class StackSpec {
     @JsonPropertyDescription(
             "Publishes the stack's resources and the names of its outputs, redacted, in a StackInventory that all agents can read.")
     public Boolean publishInventory;
+
+    @Size(max = 512)
+    @JsonPropertyDescription(
+            "The folder of the root module before it was renamed. Until the rename is merged, the stack reads and edits that folder.")
+    public String movedFrom;
+
+    @JsonPropertyDescription(
+            "Stops all plans. The stack keeps its last state and its guards, and its folder may be deleted.")
+    public Boolean retired;
+
+    @Size(max = 32)
+    @JsonPropertyDescription(
+            "Guards without which a pull request does not put this stack in force. The CLI sets it for a new stack.")
+    public List<@Size(max = 63) String> requiredGuards;
+
+    /** Whether the stack is not retired. */
+    public boolean active() {
+        return !Boolean.TRUE.equals(retired);
+    }
 
     /** Whether the stack only plans. */
     public boolean observes() {

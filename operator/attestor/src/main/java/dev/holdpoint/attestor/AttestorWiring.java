@@ -115,7 +115,8 @@ public final class AttestorWiring {
                 new RunApiDependencies(renders, reports, this::wake));
         SettingsRecorder recorder =
                 new SettingsRecorder(parts.client(), Optional.of(parts.lister()), ports, ledgers, pendingSettings);
-        SettingsTask recording = new SettingsTask(parts.lister(), ports.steady(), recorder::record);
+        SettingsTask recording = new SettingsTask(
+                parts.lister(), ports.steady(), () -> recorder.record(repository -> watch().polled(repository)));
         LateMerges merges = new LateMerges(parts.lister(), ports);
         StaleLockReleaser locks = new StaleLockReleaser(parts.lister(), ports, changes);
         OrphanedRunCollector orphans = new OrphanedRunCollector(

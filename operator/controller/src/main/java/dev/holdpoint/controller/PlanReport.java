@@ -4,8 +4,6 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Counts;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.LiftEffectName;
-import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.api.RefreshMode;
 import dev.holdpoint.core.approval.ApprovalStatement;
@@ -15,12 +13,11 @@ import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
-import dev.holdpoint.core.verdict.check.LiftRequests;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.pullrequest.ShownPlan;
-import dev.holdpoint.review.derive.Lift;
+import dev.holdpoint.review.derive.NeededLifts;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
@@ -30,14 +27,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes the plan of a round and its findings into a change's status. */
 final class PlanReport {
     static final int MAX_FINDINGS = 50;
     private static final int MAX_TEXT = 500;
-    private static final int MAX_LIFTS = 64;
-    private static final int MAX_GUARDS = 16;
+
     private static final String REQUESTER = "requester";
 
     private PlanReport() {}
@@ -73,13 +68,7 @@ final class PlanReport {
         plan.confirm = template.actions().destroys().isEmpty()
                 ? null
                 : template.actions().destroys();
-        plan.lifts = preview.derived().lifts().isEmpty()
-                ? null
-                : preview.derived().lifts().stream()
-                        .filter(it -> it.address().length() <= MAX_TEXT)
-                        .limit(MAX_LIFTS)
-                        .map(PlanReport::lift)
-                        .toList();
+        plan.lifts = preview.derived().lifts().isEmpty() ? null : NeededLifts.of(preview.derived());
         plan.counts = counts(template.actions());
         plan.publishedAt = RoundDerivation.publishedAt(sources).toString();
         plan.expires = template.expires().toString();
@@ -100,19 +89,6 @@ final class PlanReport {
 
     private static Boolean draft(ControllerObservation seen) {
         return seen.snapshot().draft() == DraftState.DRAFT ? true : null;
-    }
-
-    private static LiftStatus lift(LiftRequests.Request request) {
-        LiftStatus lift = new LiftStatus();
-        lift.address = request.address();
-        lift.guards = request.guards().stream().limit(MAX_GUARDS).toList();
-        lift.effects = Stream.of(LiftEffectName.values())
-                .filter(name -> request.scope().effects().contains(Lift.kind(name)))
-                .toList();
-        lift.resource = request.scope().resource();
-        lift.needsBackup = request.needsBackup();
-        lift.waits = request.waits();
-        return lift;
     }
 
     /** A refusal: of a verdict with all its findings, or of what made no plan possible. */

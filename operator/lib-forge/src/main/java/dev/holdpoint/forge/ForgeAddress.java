@@ -43,12 +43,12 @@ public record ForgeAddress(String root, String owner, String name) {
     }
 
     /** The forge as the roster names it. */
-    String forge() {
+    public String forge() {
         return root.substring(HTTPS.length());
     }
 
     /** The repository as {@code OWNER/NAME}. */
-    String path() {
+    public String path() {
         return owner + "/" + name;
     }
 }

@@ -341,7 +341,10 @@ public final class GiteaForge implements Forge {
             return new Activity(Set.of(), cursor);
         }
         return new Activity(
-                all(issues + "&since=" + since.get()).stream()
+                (first.headers().firstValueAsLong("X-Total-Count").orElse(-1)
+                                        == first.body().size()
+                                ? first.body().valueStream()
+                                : all(issues + "&since=" + since.get()).stream())
                         .map(json -> JsonFields.number(json, "/number"))
                         .collect(Collectors.toSet()),
                 cursor);

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -157,7 +158,15 @@ public final class KubeServer implements AutoCloseable {
         int code = refused.applyAsInt(request);
         Answer answer;
         synchronized (this) {
+            Optional<Map<String, ObjectNode>> unchanged = Optional.ofNullable(
+                            exchange.getRequestURI().getRawQuery())
+                    .filter(query -> query.contains("dryRun=All"))
+                    .map(any -> Map.copyOf(objects));
             answer = code == 0 ? serve(exchange, body) : failure(code, request);
+            unchanged.ifPresent(before -> {
+                objects.clear();
+                objects.putAll(before);
+            });
             if (code == 0 && unheard.test(request)) {
                 answer = serve(exchange, body);
             }

@@ -26,6 +26,12 @@ public interface Repository {
     /** The branches of the pull requests that Holdpoint opens, as short names. No namespace has an underscore. */
     String PULL_REQUESTS = "holdpoint/_pr/";
 
+    /** The branches on which the CLI drafts edits of settings, as short names. */
+    String SETTINGS_BRANCHES = "holdpoint-settings/";
+
+    /** A ref below this asks the operator to open the pull request of the settings branch with the same name. */
+    String SETTINGS_REQUESTS = HELD + "_settings/";
+
     /** A branch without files whose history keeps the applied commits that the forge has squashed or rebased. */
     String APPLIED = "refs/heads/holdpoint/_applied";
 

@@ -20,6 +20,8 @@ import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SshPublicKey;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.ports.Stalled;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.io.IOException;
@@ -105,6 +107,51 @@ public final class CanonicalSettings implements SettingsTexts {
                 .then(spec -> spec.attestorKey == null
                         ? new Parsed.Bad<>("it names no attestorKey")
                         : SshPublicKey.parseLine(spec.attestorKey));
+    }
+
+    /**
+     * The object of a recorded document, with its signatures and no metadata but its name.
+     *
+     * @throws Stalled if this release cannot read it
+     */
+    public HasMetadata object(SettingsDocument document) {
+        try {
+            ObjectNode spec = (ObjectNode) JSON.readTree(document.canonical()).path("spec");
+            if (!document.signatures().isEmpty()) {
+                spec.set(SIGNATURES, JSON.valueToTree(document.signatures()));
+            }
+            return SettingsFile.bare(document.id(), spec);
+        } catch (IOException | SettingsFile.Unreadable e) {
+            throw new Stalled("cannot read " + document.id() + "; use the release of Holdpoint that recorded it: "
+                    + e.getMessage());
+        }
+    }
+
+    /** A copy of an object's spec, without its signatures. */
+    public static ObjectNode fields(HasMetadata object) {
+        ObjectNode spec = JSON.valueToTree(((CustomResource<?, ?>) object).getSpec());
+        return spec.without(SIGNATURES);
+    }
+
+    /** An unsigned copy with this version. */
+    public HasMetadata unsigned(HasMetadata object, long version) {
+        return unsigned(object, fields(object).put("version", version));
+    }
+
+    private HasMetadata unsigned(HasMetadata object, ObjectNode spec) {
+        SettingsDocument.Id id = new SettingsDocument.Id(
+                object.getKind(),
+                object.getMetadata().getName(),
+                spec.path("version").asLong());
+        return object(new SettingsDocument(id, canonical(id, spec), List.of()));
+    }
+
+    /** The object itself if it names this installation; otherwise an unsigned copy that does. */
+    public HasMetadata boundTo(Sha256 rosterPin, HasMetadata object) {
+        ObjectNode spec = fields(object);
+        return spec.path("rosterPin").asText().equals(rosterPin.hex())
+                ? object
+                : unsigned(object, spec.put("rosterPin", rosterPin.hex()));
     }
 
     /** What a recorded InfrastructureStack says. */

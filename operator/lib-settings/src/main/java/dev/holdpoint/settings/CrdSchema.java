@@ -43,6 +43,27 @@ public final class CrdSchema {
         return problem(spec, value, "spec");
     }
 
+    /** The first required field that is missing. */
+    public Optional<String> missing(JsonNode value) {
+        return missing(spec, value, "spec");
+    }
+
+    private static Optional<String> missing(JsonNode schema, JsonNode value, String at) {
+        return schema.path("required")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(name -> !value.hasNonNull(name))
+                .map(name -> at + "." + name + " is missing")
+                .findFirst()
+                .or(() -> value.properties().stream()
+                        .flatMap(field -> missing(
+                                schema.path("properties").path(field.getKey()),
+                                field.getValue(),
+                                at + "." + field.getKey())
+                                .stream())
+                        .findFirst());
+    }
+
     private static Optional<String> problem(JsonNode schema, JsonNode value, String at) {
         if (value.isNull()) {
             return Optional.empty(); // the API server leaves such a field out

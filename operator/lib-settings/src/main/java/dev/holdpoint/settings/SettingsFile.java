@@ -14,11 +14,13 @@ import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.SettingsDocument;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -67,6 +69,24 @@ public final class SettingsFile {
         if (!document.path("apiVersion").asText().equals(version)) {
             throw new Unreadable(where + ": apiVersion is " + version);
         }
+        HasMetadata object = typed(where, document);
+        Object spec = ((CustomResource<?, ?>) object).getSpec();
+        Optional<String> problem = WholeItems.problem(spec).or(() -> AddressPatterns.problem(spec));
+        if (problem.isPresent()) {
+            throw new Unreadable(where + ": " + problem.get());
+        }
+        return object;
+    }
+
+    /** An object that is not validated, because it was in force before. */
+    static HasMetadata bare(SettingsDocument.Id id, JsonNode spec) throws Unreadable {
+        return typed(
+                id.toString(),
+                CanonicalSettings.JSON.valueToTree(
+                        Map.of("kind", id.kind(), "metadata", Map.of("name", id.name()), "spec", spec)));
+    }
+
+    private static HasMetadata typed(String where, JsonNode document) throws Unreadable {
         String kind = document.path("kind").asText();
         return switch (kind) {
             case "ApproverRoster" -> filled(new ApproverRoster(), RosterSpec.class, where, document);
@@ -87,11 +107,6 @@ public final class SettingsFile {
             throw new Unreadable(where + ": metadata.name is missing");
         }
         object.setSpec(value(document.path("spec"), spec, where + ", spec"));
-        Optional<String> problem =
-                WholeItems.problem(object.getSpec()).or(() -> AddressPatterns.problem(object.getSpec()));
-        if (problem.isPresent()) {
-            throw new Unreadable(where + ": " + problem.get());
-        }
         return object;
     }
 

@@ -18,7 +18,7 @@ final class SettingsRules {
 
     private SettingsRules() {}
 
-    /** S1: the installer writes settings; signatures decide whether they count. The attestor may also create a StackState. */
+    /** S1: the installer writes settings; signatures decide whether they count. The attestor may create a StackState, and deliver all settings but a repository and a first roster. */
     static AdmissionPolicy installerWrites(PolicyValues values) {
         return AdmissionPolicy.always(
                 "s1",
@@ -38,12 +38,17 @@ final class SettingsRules {
                         new Validation(
                                 "!(variables.settings || variables.state) || variables.status || !variables.edited"
                                         + " || variables.installer"
-                                        + " || (variables.state && variables.created && variables.attestor)",
+                                        + " || (variables.attestor && (variables.state ? variables.created"
+                                        + " : request.resource.resource != 'changerepositories' && (request.resource.resource != 'approverrosters' || !variables.created)))",
                                 "holdpoint/S1: settings are written by the installer, in a version that people signed"
                                         + " (holdpoint settings sign); sign it and have the installer apply it"),
                         new Validation(
                                 "!variables.settings || !variables.status || variables.controller || variables.attestor",
                                 "holdpoint/S1: the status of settings is written by the controller and the attestor; edit its spec"),
+                        new Validation(
+                                "request.resource.resource != 'changerepositories' || !variables.status || variables.attestor"
+                                        + " || object.?status.?undelivered == oldObject.?status.?undelivered",
+                                "holdpoint/S1: only the attestor writes status.undelivered, which has the end of a wait; leave it as it is"),
                         new Validation(
                                 "!variables.exception || !variables.status || " + Cel.account("canary"),
                                 "holdpoint/S1: whether an exception was used is written by the canary; `holdpoint doctor`"

@@ -9,6 +9,9 @@ import dev.holdpoint.app.services.ConsoleCommand;
 import dev.holdpoint.app.services.RetentionCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.admin.RosterCommand;
+import dev.holdpoint.cli.admin.SettingsCommand;
+import dev.holdpoint.cli.admin.StackCommand;
 import dev.holdpoint.cli.adopt.AdoptCommand;
 import dev.holdpoint.cli.agent.AgentCommand;
 import dev.holdpoint.cli.approval.AllowCommand;
@@ -39,7 +42,6 @@ import dev.holdpoint.cli.notifications.NotificationsCommand;
 import dev.holdpoint.cli.propose.ProposeCommand;
 import dev.holdpoint.cli.recover.RecoverCommand;
 import dev.holdpoint.cli.report.ReportCommand;
-import dev.holdpoint.cli.settings.SettingsCommand;
 import dev.holdpoint.cli.show.ShowCommand;
 import dev.holdpoint.cli.state.OutputCommand;
 import dev.holdpoint.cli.state.StateCommand;
@@ -181,6 +183,12 @@ final class Commands {
                 "settings",
                 "Signs settings, and verifies their signatures.",
                 () -> new SettingsCommand());
+        list(Group.ADMINISTER, "stack", "Adds, moves and retires stacks by pull request.", () -> new StackCommand());
+        list(
+                Group.ADMINISTER,
+                "roster",
+                "Adds and removes people and keys by pull request.",
+                () -> new RosterCommand());
         list(Group.ADMINISTER, "guard", "Lifts deletion guards for a change.", () -> new GuardCommand());
         list(Group.ADMINISTER, "state", "Imports and exports the state of a stack.", () -> new StateCommand());
         list(

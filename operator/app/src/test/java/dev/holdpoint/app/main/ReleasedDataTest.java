@@ -3,10 +3,10 @@ package dev.holdpoint.app.main;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.admin.SettingsCommand;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.LedgerInClone;
 import dev.holdpoint.cli.ledger.VerifyCommand;
-import dev.holdpoint.cli.settings.SettingsCommand;
 import dev.holdpoint.core.ledger.Chain;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.CheckpointNeeds;

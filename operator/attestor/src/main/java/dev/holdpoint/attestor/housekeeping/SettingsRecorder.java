@@ -10,6 +10,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -34,12 +35,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Appends each version of the settings that came into force to the ledger, so that old rosters can be looked up. Then
- * it hands the recorded stacks to the {@link StackProvisioner}.
+ * it hands the recorded stacks to the {@link StackProvisioner}, and lets {@link SettingsDelivery} bring merged ones.
  */
 public final class SettingsRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsRecorder.class);
@@ -50,6 +52,7 @@ public final class SettingsRecorder {
     private final Function<ChangeRepository, Ledger> ledgers;
     private final PendingSettings pendingSettings;
     private final LedgerAlarm alarm;
+    private final SettingsDelivery delivery;
     private final StackProvisioner provisioner;
     private final RepositoryTasks<ChangeRepository> tasks;
 
@@ -74,16 +77,29 @@ public final class SettingsRecorder {
         this.ledgers = ledgers;
         this.pendingSettings = pendingSettings;
         this.provisioner = new StackProvisioner(client, ports.clock());
+        this.delivery = new SettingsDelivery(client, ports);
         this.tasks = new RepositoryTasks<>("ledgers", it -> it.getMetadata().getName(), ports.steady());
         this.alarm = new LedgerAlarm(ports.repositories(), new Alarms(client, ports.clock()));
     }
 
     /** Appends what is due in every repository's ledger; nothing when there is not exactly one roster. */
     public void record() {
+        record(repository -> Optional.empty());
+    }
+
+    /** The same with the refs of each repository's last poll. */
+    public void record(Function<ChangeRepository, Optional<Refs>> polled) {
         tasks.run(cache.orElseGet(() -> Lister.uncached(client)).list(ChangeRepository.class), repository -> {
             String name = repository.getMetadata().getName();
             try {
-                record(name);
+                Optional<Refs> refs = polled.apply(repository);
+                Optional<History> history = record(name, cache, refs);
+                while (history.isPresent()
+                        && repository.getSpec().settingsPath != null
+                        && delivery.deliver(repository, refs, history.get())) {
+                    long before = history.get().number();
+                    history = record(name, Optional.empty(), refs).filter(it -> it.number() > before);
+                }
             } catch (Unavailable e) {
                 // One ledger that cannot be read or written keeps nothing out of the others.
                 LOG.warn("ledger={} unavailable={}", name, e.getMessage());
@@ -102,15 +118,16 @@ public final class SettingsRecorder {
             Map<String, StackState> states) {}
 
     /** The cache only shows whether anything is due. An old roster in it must not decide what comes into force. */
-    private void record(String repository) {
-        Supplier<Optional<Comparison>> fresh = () -> compare(new ListedOnce(client), repository);
-        Optional<Comparison> found = cache.isEmpty()
+    private Optional<History> record(String repository, Optional<Lister> cached, Optional<Refs> polled) {
+        Supplier<Optional<Comparison>> fresh = () -> compare(new ListedOnce(client), repository, Optional.empty());
+        Optional<Comparison> found = cached.isEmpty()
                 ? fresh.get()
-                : compare(cache.get(), repository).flatMap(it -> it.due().isEmpty() ? Optional.of(it) : fresh.get());
-        found.ifPresent(it -> append(repository, it));
+                : compare(cached.get(), repository, polled)
+                        .flatMap(it -> it.due().isEmpty() ? Optional.of(it) : fresh.get());
+        return found.flatMap(it -> append(repository, it));
     }
 
-    private Optional<Comparison> compare(Lister lister, String name) {
+    private Optional<Comparison> compare(Lister lister, String name, Optional<Refs> polled) {
         List<ApproverRoster> rosters = lister.list(ApproverRoster.class);
         Optional<ChangeRepository> repository = lister.find(ChangeRepository.class, name);
         if (rosters.size() != 1 || repository.isEmpty()) {
@@ -131,40 +148,47 @@ public final class SettingsRecorder {
                         .ifPresent(head -> seen.put(stack.getMetadata().getName(), head));
             });
         }
-        History history = alarm.read(repository.get(), () -> LedgerHeads.read(ledger, seen));
+        History history = alarm.read(repository.get(), () -> LedgerHeads.read(ledger, seen, polled));
         RosterFloor elsewhere =
                 history.settings(SignaturePolicy.ROSTER, roster.getMetadata().getName())
                                 .isPresent()
                         ? RosterFloor.NONE
                         : new RosterElsewhere(ledgers, ports.stateStore(), lister.list(ChangeRepository.class), stacks)
                                 .floor(roster, repository.get());
+        // An edit by pull request may name any policy, and its signers see only the ledger.
+        Stream<String> offered = repository.get().getSpec().settingsPath == null
+                ? Stream.empty()
+                : lister.list(ChangePolicy.class).stream()
+                        .map(it -> it.getMetadata().getName());
         List<SettingsRecorded> due = pendingSettings.due(
-                roster, repository.get(), others(new ListedSettings(lister), here), elsewhere, history);
+                roster, repository.get(), others(new ListedSettings(lister), here, offered), elsewhere, history);
         return Optional.of(new Comparison(ledger, history, due, here, states));
     }
 
-    private void append(String name, Comparison found) {
+    /** Returns the ledger with all that was due; empty if another entry was appended first. */
+    private Optional<History> append(String name, Comparison found) {
         History history = found.history();
         for (SettingsRecorded due : found.due()) {
             Optional<History> next = found.ledger()
                     .append(history, Ledger.Draft.of(ports.clock().instant().truncatedTo(ChronoUnit.SECONDS), due));
             if (next.isEmpty()) {
-                return;
+                return next;
             }
             history = next.get();
             LOG.info("ledger={} recorded={}", name, due.document().id());
         }
         provisioner.provision(found.stacks(), found.states().keySet(), history);
         new RecoveryGrants(client).update(name, List.copyOf(found.states().values()), history);
+        return Optional.of(history);
     }
 
-    private static List<HasMetadata> others(SettingsSource settings, List<InfrastructureStack> stacks) {
+    private static List<HasMetadata> others(
+            SettingsSource settings, List<InfrastructureStack> stacks, Stream<String> morePolicies) {
         List<HasMetadata> all = new ArrayList<>(stacks);
         for (InfrastructureStack stack : stacks) {
             all.addAll(settings.guards(stack.getMetadata().getName()));
         }
-        stacks.stream()
-                .flatMap(stack -> stack.getSpec().policies.stream())
+        Stream.concat(morePolicies, stacks.stream().flatMap(stack -> stack.getSpec().policies.stream()))
                 .distinct()
                 .map(settings::policy)
                 .flatMap(Optional<ChangePolicy>::stream)

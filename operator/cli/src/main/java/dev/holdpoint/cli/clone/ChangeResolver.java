@@ -226,14 +226,19 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
                 : named;
     }
 
-    private void demandSame(String repository) {
+    /** Whether the clone's remote is this repository, given as {@link PullRequestName#repository} has it. */
+    public boolean isCloneOf(String repository) {
         // The second URL is the first after Git's insteadOf rules.
         List<String> urls = Stream.of(
                         local.git().attempt("config", "--get", "remote." + remote + ".url"),
                         local.git().attempt("remote", "get-url", remote))
                 .map(result -> result.output().strip())
                 .toList();
-        if (urls.stream().noneMatch(url -> isSame(repository, url))) {
+        return urls.stream().anyMatch(url -> isSame(repository, url));
+    }
+
+    public void demandSame(String repository) {
+        if (!isCloneOf(repository)) {
             throw wrong("this pull request is in " + repository + ", which is not the remote " + remote
                     + " of this clone. Go to a clone of that repository, or name its remote with --remote. If it is the"
                     + " same repository under another address, give only the number");

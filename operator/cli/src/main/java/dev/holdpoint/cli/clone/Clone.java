@@ -1,7 +1,9 @@
 package dev.holdpoint.cli.clone;
 
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.ports.Stalled;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads a local clone's objects byte for byte with the git command. The repository's filters, hooks and attributes are
@@ -32,8 +36,13 @@ public final class Clone {
     private final GitWork git;
 
     public Clone(Path folder) {
+        this(folder, Map.of());
+    }
+
+    /** Runs Git with these variables. */
+    public Clone(Path folder, Map<String, String> environment) {
         this.folder = folder;
-        this.git = new GitWork(folder);
+        this.git = new GitWork(folder, environment);
     }
 
     /** Something in the clone is not as it should be. */
@@ -106,6 +115,41 @@ public final class Clone {
             }
         }
         return objects(ids, "blob");
+    }
+
+    /** The entries at or below a path of a commit, as {@code Repository.tree} lists them. */
+    public List<TreeEntry> tree(String commit, String path) {
+        List<String[]> rows = Stream.of(git.run(
+                                "--no-replace-objects",
+                                "--literal-pathspecs",
+                                "ls-tree",
+                                "-r",
+                                "-l",
+                                "-z",
+                                "--full-tree",
+                                commit,
+                                "--",
+                                path.isEmpty() ? "." : path)
+                        .split("\0"))
+                .filter(line -> !line.isEmpty())
+                .limit(Tree.MAX_FILES + 1L)
+                .map(line -> line.split(" +|\t", 5))
+                .toList();
+        try {
+            Map<String, byte[]> contents = objects(
+                    rows.stream()
+                            .filter(row -> row[1].equals("blob") && Long.parseLong(row[3]) <= Tree.MAX_FILE)
+                            .collect(Collectors.toMap(
+                                    row -> row[4], row -> row[2], (first, second) -> first, LinkedHashMap::new)),
+                    "blob");
+            byte[] unread = new byte[contents.size() == rows.size() ? 0 : Tree.MAX_FILE + 1];
+            return rows.stream()
+                    .map(row ->
+                            new TreeEntry(row[4], Integer.parseInt(row[0], 8), contents.getOrDefault(row[4], unread)))
+                    .toList();
+        } catch (Odd e) {
+            throw new Stalled("cannot read the commit " + commit + " in this clone; fetch it again: " + e.getMessage());
+        }
     }
 
     private Map<String, byte[]> objects(Map<String, String> ids, String type) throws Odd {

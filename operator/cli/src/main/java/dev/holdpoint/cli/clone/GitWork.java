@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
@@ -72,11 +73,30 @@ public final class GitWork {
 
     private record Raw(int exit, byte[] output, String errors) {}
 
+    /** The password that the user's credential helper has for a URL. Nobody is asked for one. */
+    public Optional<String> storedPassword(String url) {
+        Raw answer = new GitWork(
+                        clone,
+                        program,
+                        Map.of("GIT_TERMINAL_PROMPT", "0", "GIT_ASKPASS", "", "GCM_INTERACTIVE", "never"))
+                .fed("url=" + url.replaceAll("\\s", "") + "\n\n", "credential", "fill");
+        return new String(answer.output(), StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("password="))
+                .map(line -> line.substring("password=".length()))
+                .findFirst();
+    }
+
     private Raw raw(String... words) {
+        return fed("", words);
+    }
+
+    private Raw fed(String input, String... words) {
         List<String> all = new ArrayList<>(List.of(program, "-C", clone.toString()));
         all.addAll(List.of(words));
         try {
             Process process = start(all);
+            process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().close();
             // Apart from what it was asked for: a warning must not end up in the id of a commit. Read at the same time,
             // since git waits when one of the two is full.

@@ -24,18 +24,17 @@ import java.util.stream.Stream;
 record ApplyIdentity(StackFile file, String engine) {
     List<Finding> findings() {
         StackSpec spec = file.enforcing().getSpec();
-        String edit = "holdpoint settings edit -f " + ShellWord.of(file.editor().file());
+        String edit = file.howToEdit();
         List<Finding> all = new ArrayList<>();
         if (spec.cloud != null && has(spec.cloud.plan) && !has(spec.cloud.apply)) {
             all.add(Finding.ill(
                     "the stack has a cloud identity for plans, and none for applies",
-                    "create one (docs/install/cloud-sign-in.md), add it as cloud.apply with `" + edit
-                            + "`, and apply that with `holdpoint install`"));
+                    "create one (docs/install/cloud-sign-in.md), add it as cloud.apply " + edit));
         }
         if (spec.secrets != null && has(spec.secrets.planEnv) && !has(spec.secrets.applyEnv)) {
             all.add(Finding.warning(
                     "plans get secrets in their environment, and applies get none",
-                    "if a provider needs them, add secrets.applyEnv with `" + edit + "`"));
+                    "if a provider needs them, add secrets.applyEnv " + edit));
         }
         file.folder().ifPresent(folder -> all.addAll(awsRoles(folder)));
         return all;

@@ -3,14 +3,12 @@ package dev.holdpoint.cli.cutover;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Pause;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.SettingsProblem;
-import dev.holdpoint.cli.install.DocumentSearch;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
@@ -83,21 +81,6 @@ record ClusterStack(KubernetesClient client, String name, Duration limit) {
     Optional<StateVersion> stored() {
         return Optional.ofNullable(ClusterOptions.stack(states(), name).getStatus())
                 .map(status -> status.current);
-    }
-
-    /** Replaces the spec, unless somebody else has since {@code before} was read. */
-    void apply(InfrastructureStack before, StackSpec next) {
-        InfrastructureStack current = stack();
-        if (!DocumentSearch.same(current, before)) {
-            throw new UserError(
-                    Exit.UNAVAILABLE, "somebody edited the stack " + name + " just now. Update the folder from Git.");
-        }
-        current.setSpec(next);
-        // The operator may write the status in between; the client then reads the current version itself.
-        current.getMetadata().setResourceVersion(null);
-        KubeFailure.of(
-                "apply the stack " + name + " (its file is signed; an installer can apply it)",
-                () -> client.resource(current).update());
     }
 
     /** Waits until the version in the cluster is in force. */

@@ -8,6 +8,8 @@ import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.DoctorReport;
+import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.cli.state.StateFile;
@@ -27,7 +29,9 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
     interface Workplace {
         BackendState pull(StateBackend backend);
 
-        DocumentEditor stackFile();
+        SettingsRoute route();
+
+        Optional<InstallFolder> folder();
 
         UserKey key(DocumentEditor editor);
 
@@ -54,13 +58,22 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
             return Exit.DONE;
         }
         cluster.awaitInForce();
-        int exit = stack.getSpec().observes() ? enforce(stack, backend.get()) : Exit.DONE;
+        int exit = Exit.DONE;
+        if (stack.getSpec().observes()) {
+            try (SettingsRoute route = user.route()) {
+                exit = enforce(route, stack, backend.get());
+            }
+        }
         return exit == Exit.DONE ? moveState(backend.get(), history) : exit;
     }
 
     /** Checks, and then signs and applies the version that no longer observes. */
-    private int enforce(InfrastructureStack stack, StateBackend backend) {
-        DocumentEditor editor = user.stackFile();
+    private int enforce(SettingsRoute route, InfrastructureStack stack, StateBackend backend) {
+        String title = "Enforce the stack " + name();
+        if (route.isUnderWay(title)) {
+            return next(Exit.HUMANS, "when it is in force, run", user.again());
+        }
+        DocumentEditor editor = route.editor(route.current().counterpart(stack).orElse(stack));
         Optional<StateFile> state = user.pull(backend).importable();
         if (state.isEmpty() && !waivers.emptyBackend()) {
             throw new UserError(
@@ -69,7 +82,8 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
                             + " Check the stack's `observe` and `workspace`. If nothing was ever applied, add --allow-empty.");
         }
         requireImportable(state);
-        StackFile file = new StackFile(editor, stack, state.map(any -> backend.address()));
+        StackFile file = new StackFile(
+                editor, stack, state.map(any -> backend.address()), route.howToEdit(editor), user::folder);
         file.requireNoOtherEdits();
         DoctorReport report =
                 new CutoverChecks(cluster, file, user.engine(), user.clock(), this::say).report(!waivers.checkRun());
@@ -91,18 +105,12 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
                     user.again() + " --yes");
         }
         file.sign(() -> user.key(editor));
-        List<String> missing = editor.missing();
-        if (!missing.isEmpty()) {
-            say("Version " + file.spec().version + " in " + editor.file() + " enforces. It is not applied yet: "
-                    + String.join("; ", missing) + ".");
-            say("Commit and push the file. Each signer reads it, and runs this on their copy:");
-            say("  " + file.signCommand());
+        if (!route.deliver(title, List.of(editor))) {
             return next(Exit.HUMANS, "when you have their signatures, run", user.again());
         }
-        cluster.apply(stack, file.spec());
+
         cluster.awaitInForce();
-        say("The stack " + name() + " now enforces, with version " + file.spec().version + ". Commit " + editor.file()
-                + ".");
+        say("The stack " + name() + " now enforces, with version " + file.spec().version + ".");
         return Exit.DONE;
     }
 

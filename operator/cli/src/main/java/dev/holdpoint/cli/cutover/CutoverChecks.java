@@ -5,7 +5,6 @@ import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.doctor.DoctorChecks;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import dev.holdpoint.cli.doctor.DoctorReport;
@@ -92,12 +91,10 @@ record CutoverChecks(ClusterStack cluster, StackFile file, String engine, Clock 
                 ? Finding.well(Sentences.visible(user) + " may request the import")
                 : Finding.ill(
                         Sentences.visible(user) + " may not request the import",
-                        "with `holdpoint settings edit`, add this Kubernetes user to "
+                        "add this Kubernetes user to "
                                 + (listed
-                                        ? "your accounts on the roster"
-                                        : "the requesters in "
-                                                + ShellWord.of(file.editor().file()))
-                                + ", and apply that with `holdpoint install`");
+                                        ? "your accounts on the roster (docs/policy/change-settings.md)"
+                                        : "the requesters " + file.howToEdit()));
     }
 
     /** The roles' last audit may be from before the user's fix, so a failed one is repeated. */

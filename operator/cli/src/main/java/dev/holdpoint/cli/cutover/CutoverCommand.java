@@ -1,13 +1,17 @@
 package dev.holdpoint.cli.cutover;
 
-import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.install.DocumentSearch;
+import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.install.InstallerRoute;
 import dev.holdpoint.cli.ledger.CloneOptions;
+import dev.holdpoint.cli.route.Dialog;
+import dev.holdpoint.cli.route.LedgerSettings;
+import dev.holdpoint.cli.route.PullRequestRoute;
+import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.cli.settings.UserKey;
@@ -157,15 +161,21 @@ public final class CutoverCommand implements Callable<Integer> {
         }
 
         @Override
-        public DocumentEditor stackFile() {
-            return new DocumentSearch(
-                            new SettingsInput(spec), Optional.ofNullable(folder), user.environment(), stack.roster())
-                    .find(InfrastructureStack.class, name)
-                    .orElseThrow(
-                            () -> new UserError(
-                                    Exit.BAD_INPUT,
-                                    "found no folder with the stack " + name
-                                            + " and this cluster's roster. Name the installation's folder with --dir, and update it from Git."));
+        public SettingsRoute route() {
+            Dialog dialog = new Dialog(spec, user);
+            // An installation that only observes has merged nothing, and so has no settings in its repository yet.
+            return Optional.of(clone)
+                    .filter(any -> folder == null && stack.repository().getSpec().settingsPath != null)
+                    .map(it -> LedgerSettings.of(it, dialog, Optional.of(stack.rosterPin())))
+                    .filter(ledger -> !ledger.files(ledger.base()).documents().isEmpty())
+                    .<SettingsRoute>map(ledger -> new PullRequestRoute(ledger, dialog, stack.limit()))
+                    .orElseGet(() ->
+                            new InstallerRoute(stack.client(), Optional.ofNullable(folder), dialog, stack.limit()));
+        }
+
+        @Override
+        public Optional<InstallFolder> folder() {
+            return InstallFolder.find(stack.rosterPin(), new SettingsInput(spec), user.environment());
         }
 
         @Override

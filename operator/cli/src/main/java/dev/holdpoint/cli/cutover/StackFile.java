@@ -5,19 +5,15 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.SettingsYaml;
-import dev.holdpoint.cli.install.DocumentSearch;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,16 +23,23 @@ import java.util.stream.Stream;
  * The file of an observing stack, and its next version, which enforces.
  *
  * @param applied the observing version in the cluster
+ * @param known finds the installation's folder if the file is not in it
  * @param existingState the backend's address; empty if the backend has nothing to import
  */
-record StackFile(DocumentEditor editor, InfrastructureStack applied, Optional<String> existingState) {
+record StackFile(
+        DocumentEditor editor,
+        InfrastructureStack applied,
+        Optional<String> existingState,
+        String howToEdit,
+        Supplier<Optional<InstallFolder>> known) {
     /** The folder that {@code init} wrote; empty for settings that are kept in another way. */
     Optional<InstallFolder> folder() {
         return Stream.iterate(editor.file().toAbsolutePath().normalize().getParent(), Objects::nonNull, Path::getParent)
                 .map(InstallFolder::new)
                 .filter(it -> Files.exists(it.values())
                         && editor.file().toAbsolutePath().normalize().startsWith(it.settings()))
-                .findFirst();
+                .findFirst()
+                .or(known);
     }
 
     StackSpec spec() {
@@ -45,7 +48,7 @@ record StackFile(DocumentEditor editor, InfrastructureStack applied, Optional<St
 
     /** A signature covers the whole stack, so the file may have no other edits than those of a cutover. */
     void requireNoOtherEdits() {
-        if (!DocumentSearch.same(editor.object(), applied) && !isWritten()) {
+        if (!SettingsSet.same(editor.object(), applied) && !isWritten()) {
             throw new UserError(
                     Exit.BAD_INPUT,
                     editor.file() + " differs from version " + applied.getSpec().version
@@ -58,31 +61,14 @@ record StackFile(DocumentEditor editor, InfrastructureStack applied, Optional<St
     void sign(Supplier<UserKey> key) {
         requireNoOtherEdits();
         if (!isWritten()) {
-            StackSpec next = enforcing().getSpec();
-            Map<String, Optional<String>> fields = new LinkedHashMap<>();
-            fields.put("observe", Optional.empty());
-            fields.put("existingState", existingState.map(address -> " " + SettingsYaml.text(List.of(), address)));
-            if (!SettingsYaml.tree(next)
-                    .path("secrets")
-                    .equals(SettingsYaml.tree(applied.getSpec()).path("secrets"))) {
-                fields.put(
-                        "secrets",
-                        Optional.ofNullable(next.secrets)
-                                .map(it ->
-                                        "\n" + SettingsYaml.text(List.of(), it).indent(2)));
-            }
-            editor.revise(next.version, fields, key.get());
+            editor.revise(enforcing(), key.get());
         } else if (!editor.missing().isEmpty() && !editor.isSignedBy(key.get())) {
             editor.sign(key.get());
         }
     }
 
-    String signCommand() {
-        return "holdpoint settings sign -f " + ShellWord.of(editor.file());
-    }
-
     private boolean isWritten() {
-        return DocumentSearch.same(editor.object(), enforcing());
+        return SettingsSet.same(editor.object(), enforcing());
     }
 
     /** Plans no longer get the backend's credentials. */

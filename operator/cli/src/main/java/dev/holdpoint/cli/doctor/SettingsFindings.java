@@ -7,7 +7,11 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
+import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.SettingsReferences;
+import dev.holdpoint.settings.proposal.RosterKeys;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
@@ -48,7 +52,28 @@ public final class SettingsFindings {
                                 "add `maintenance: true` with `holdpoint settings edit`, or `false` to keep that (docs/changes/remove-move-and-repair.md)"));
             }
         });
+        all.values().forEach(object -> findings.addAll(spareKeys(object)));
+        all.forEach((id, object) -> Stream.ofNullable(object.getStatus())
+                .flatMap(it -> Stream.ofNullable(it.undelivered))
+                .flatMap(List::stream)
+                .forEach(it -> findings.add(Finding.warning(
+                        id + " has merged settings that are not in force: "
+                                + Sentences.visible(String.valueOf(it.message)),
+                        "read them with `holdpoint settings approve` in a clone; sign, correct or revert them"))));
         return findings;
+    }
+
+    /** A warning, so that `--strict` passes where it did. */
+    private static List<Finding> spareKeys(HasMetadata object) {
+        return object instanceof ApproverRoster roster
+                ? new CanonicalSettings()
+                        .roster(roster).ok().map(RosterKeys::withoutSpare).orElse(List.of()).stream()
+                                .map(name -> Finding.warning(
+                                        "if " + name + " loses their only key, the settings can never change again",
+                                        "keep a spare key offline, and add it with `holdpoint roster add " + name
+                                                + " --public-key FILE`; or add another signer"))
+                                .toList()
+                : List.of();
     }
 
     private static Finding used(String id, CustomResource<?, ? extends SettingsStatus> object, Set<String> existing) {

@@ -4,13 +4,12 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.SettingsYaml;
-import dev.holdpoint.cli.install.DocumentSearch;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A guard in the user's settings folder. The lift is written there, so that the next {@code install} agrees with the cluster. */
+/** The file in which a guard gets its lifts. */
 record GuardFile(DocumentEditor editor) {
 
     private static final int MAX_LIFTS = 64;
@@ -53,13 +52,13 @@ record GuardFile(DocumentEditor editor) {
     /** Refuses a file that is behind the cluster, or differs from it in more than lifts. */
     void requireBasedOn(DeletionGuard applied) {
         DeletionGuard own = guard();
-        if (DocumentSearch.same(own, applied)) {
+        if (SettingsSet.same(own, applied)) {
             return;
         }
         boolean newer = own.getSpec().version > applied.getSpec().version;
         own.getSpec().version = applied.getSpec().version;
         own.getSpec().lifts = applied.getSpec().lifts;
-        if (!newer || !DocumentSearch.same(own, applied)) {
+        if (!newer || !SettingsSet.same(own, applied)) {
             throw new UserError(
                     Exit.BAD_INPUT,
                     editor.file() + " differs from version " + applied.getSpec().version
@@ -80,7 +79,7 @@ record GuardFile(DocumentEditor editor) {
                     Exit.BAD_INPUT,
                     editor.file() + " has lifts that you have not signed: "
                             + Sentences.visible(String.join(", ", unseen)) + ". If you agree with them, first run:\n  "
-                            + signCommand());
+                            + editor.signCommand());
         }
     }
 
@@ -94,15 +93,10 @@ record GuardFile(DocumentEditor editor) {
                     editor.file() + " would have more than " + MAX_LIFTS
                             + " lifts. Remove used ones with `holdpoint settings edit`, or split the change");
         }
-        editor.revise(
-                Math.max(guard().getSpec().version, applied.getSpec().version + 1),
-                "lifts",
-                "\n" + SettingsYaml.text(List.of(), lifts),
-                key);
-    }
-
-    String signCommand() {
-        return "holdpoint settings sign -f " + ShellWord.of(editor.file());
+        DeletionGuard next = guard();
+        next.getSpec().version = Math.max(next.getSpec().version, applied.getSpec().version + 1);
+        next.getSpec().lifts = lifts;
+        editor.revise(next, key);
     }
 
     private Stream<GuardLift> unexpired(Instant now) {

@@ -2,28 +2,31 @@ package dev.holdpoint.cli.guard;
 
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
-import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.ChangeFinder;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.adopt.SettingsYaml;
-import dev.holdpoint.cli.install.DocumentSearch;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.install.InstallerRoute;
+import dev.holdpoint.cli.ledger.CloneOptions;
+import dev.holdpoint.cli.route.Dialog;
+import dev.holdpoint.cli.route.LedgerSettings;
+import dev.holdpoint.cli.route.PullRequestRoute;
+import dev.holdpoint.cli.route.SettingsRoute;
+import dev.holdpoint.cli.route.SigningPrompt;
+import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.dataloss.DataKind;
 import dev.holdpoint.core.verdict.input.TestedBackup;
-import dev.holdpoint.kubernetes.Namespaces;
-import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.review.derive.Disposal;
+import dev.holdpoint.review.derive.NeededLifts;
 import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,6 +38,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,12 +48,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code guard lift}: writes a lift into the guard's file, signs it, and applies it once it has enough signatures. */
+/** {@code guard lift}: writes a lift into the guard's file, signs it, and delivers it once it has enough signatures. */
 @Command(
         name = "lift",
         mixinStandardHelpOptions = true,
         description = {
-            "Lifts guards for a refused change, or for one address: edits the guard's file, signs it and applies it, or says who else must sign. For a resource that"
+            "Lifts guards for a refused change, or for one address: signs the guard's next version, and says who else must. In a clone whose repository has the settings, it opens a pull request; elsewhere, or with --dir, --kubeconfig or --context, it edits the installation's folder and applies that. For a resource that"
                     + " stores data it asks for a tested backup, unless the stack checks recovery points.",
             "Exit 0 when the lift is in force; 2 for bad input; 3 when others must sign; 5 when it is not in force yet; 6 when an administrator must act."
         })
@@ -88,7 +93,7 @@ public final class GuardLiftCommand implements Callable<Integer> {
             names = "--confirm",
             paramLabel = "DIGEST",
             description =
-                    "with --for: sign without asking, if the list of lifts is still the one for which an earlier run printed this digest")
+                    "with --for and no pull request: sign without asking, if the list of lifts is still the one for which an earlier run printed this digest")
     private String confirmed;
 
     /** Of the lifts that this run has listed. */
@@ -119,6 +124,9 @@ public final class GuardLiftCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
+    @Mixin
+    private CloneOptions clone = new CloneOptions();
+
     public GuardLiftCommand() {
         this(UserSession.ofProcess());
     }
@@ -130,15 +138,30 @@ public final class GuardLiftCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return UserError.reported(spec, () -> {
-            try (KubernetesClient client = cluster.client()) {
-                return subject.change == null
-                        ? forAddress(ClusterGuard.read(client, subject.guarded.name), subject.guarded.address)
-                        : forChange(client);
+            Dialog dialog = new Dialog(spec, user);
+            Optional<LedgerSettings> ledger = folder == null && cluster.flags().isEmpty()
+                    ? LedgerSettings.ifInRepository(clone, dialog)
+                    : Optional.empty();
+            if (ledger.isPresent()) {
+                try (SettingsRoute route = new PullRequestRoute(ledger.get(), dialog, Duration.ofSeconds(timeout))) {
+                    return run(route, () -> RefusedChange.inGit(ledger.get(), subject.change, spec));
+                }
+            }
+            try (KubernetesClient client = cluster.client();
+                    SettingsRoute route = new InstallerRoute(
+                            client, Optional.ofNullable(folder), dialog, Duration.ofSeconds(timeout))) {
+                return run(route, () -> RefusedChange.inCluster(client, subject.change));
             }
         });
     }
 
-    private int forAddress(ClusterGuard applied, String address) {
+    private int run(SettingsRoute route, Supplier<RefusedChange> refused) {
+        return subject.change == null
+                ? forAddress(AppliedGuard.read(route, subject.guarded.name), subject.guarded.address)
+                : forChange(route, refused.get());
+    }
+
+    private int forAddress(AppliedGuard applied, String address) {
         if (applied.allowsMaintenance()) {
             throw new UserError(
                     Exit.BAD_INPUT,
@@ -154,13 +177,12 @@ public final class GuardLiftCommand implements Callable<Integer> {
                 "propose the change again");
     }
 
-    private int forChange(KubernetesClient client) {
-        InfrastructureChange refused = new ChangeFinder(client, Namespaces.AGENTS).find(subject.change);
-        List<WantedLifts> wanted = WantedLifts.of(client, refused);
-        say("On the stack " + refused.getSpec().stacks.getFirst() + ", " + ChangeName.of(refused)
-                + " needs these lifts:");
+    private int forChange(SettingsRoute route, RefusedChange refused) {
+        NeededLifts.Published needs = refused.needs();
+        List<WantedLifts> wanted = WantedLifts.of(route, needs.stack(), needs.lifts());
+        say("On the stack " + needs.stack() + ", " + refused.name() + " needs these lifts:");
         wanted.stream().flatMap(WantedLifts::lines).distinct().forEach(this::say);
-        digest = Sha256.of((refused.getSpec().stacks + SettingsYaml.text(List.of(), refused.getStatus().plan.lifts))
+        digest = Sha256.of((List.of(needs.stack()) + SettingsYaml.text(List.of(), needs.lifts()))
                         .getBytes(StandardCharsets.UTF_8))
                 .shortName(DIGEST_LENGTH);
         if (confirmed != null && !confirmed.equals(digest)) {
@@ -168,23 +190,25 @@ public final class GuardLiftCommand implements Callable<Integer> {
                     Exit.BAD_INPUT,
                     "nothing was signed: these are other lifts than --confirm was for. Read them, and run the command without it");
         }
-        return lift(
-                wanted,
-                "holdpoint guard lift --for " + ChangeName.of(refused),
-                ChangeOrigin.of(refused).requested().planAgain());
+        return lift(wanted, "holdpoint guard lift --for " + refused.name(), needs.planAgain());
     }
 
     /** @param command completes the same lifts once others have signed */
     private int lift(List<WantedLifts> all, String command, String nextStep) {
         options.check(all.stream().flatMap(it -> it.lifts().stream()).distinct().toList());
         List<String> notes = new ArrayList<>();
-        boolean complete = true;
-        for (WantedLifts wanted : all) {
-            complete &= lift(wanted, notes);
+        SettingsRoute route = all.getFirst().guard().route();
+        String title = "Lift the guards of " + all.getFirst().guard().guard().getSpec().stack + " for "
+                + all.stream().flatMap(it -> it.addresses().stream()).distinct().collect(Collectors.joining(", "));
+        if (route.isUnderWay(title)) {
+            return Exit.HUMANS;
         }
+        boolean complete = route.deliver(
+                title, all.stream().map(wanted -> lift(wanted, notes)).toList());
         if (complete) {
-            say("The lift is in force. Commit the file, and " + nextStep
-                    + ": a change that was opened before the lift stays refused.");
+            say("The lift is in force. Now " + nextStep + ": a change that was opened before the lift stays refused.");
+        } else if (route instanceof PullRequestRoute) {
+            say("Once it is in force, " + nextStep + ".");
         } else {
             say("When you have their signatures, apply it:");
             say("  " + command + (folder == null ? "" : " --dir " + ShellWord.of(folder)) + cluster.flags());
@@ -193,18 +217,11 @@ public final class GuardLiftCommand implements Callable<Integer> {
         return complete ? Exit.DONE : Exit.HUMANS;
     }
 
-    /** Returns whether the lifts are in force. */
-    private boolean lift(WantedLifts wanted, List<String> notes) {
-        ClusterGuard applied = wanted.guard();
-        GuardFile file = wanted.file(new DocumentSearch(
-                new SettingsInput(spec), Optional.ofNullable(folder), user.environment(), applied.roster()));
-
-        List<GuardLift> lifts;
-        try {
-            lifts = sign(wanted, file);
-        } finally {
-            wanted.discardIfUnsigned(file);
-        }
+    /** Returns the signed file. */
+    private DocumentEditor lift(WantedLifts wanted, List<String> notes) {
+        AppliedGuard applied = wanted.guard();
+        GuardFile file = new GuardFile(applied.route().editor(applied.guard()));
+        List<GuardLift> lifts = sign(wanted, file);
         for (int i = 0; i < lifts.size(); i++) {
             if (lifts.get(i).dataNotNeeded != null
                     && Boolean.TRUE.equals(wanted.lifts().get(i).waits)) {
@@ -217,15 +234,7 @@ public final class GuardLiftCommand implements Callable<Integer> {
                 applied.guard().getSpec().stack,
                 user.clock().instant(),
                 Collections.min(lifts.stream().map(GuardLiftCommand::end).toList())));
-        List<String> missing = file.editor().missing();
-        if (missing.isEmpty()) {
-            apply(applied, file, lifts.getFirst().address);
-        } else {
-            say("Not applied yet: " + String.join("; ", missing) + ".");
-            say("Commit and push the file. Each signer reads it, and runs this on their copy:");
-            say("  " + file.signCommand());
-        }
-        return missing.isEmpty();
+        return file.editor();
     }
 
     private boolean needsBackup(StackSpec stack, TypeFacts facts, String address) {
@@ -242,7 +251,7 @@ public final class GuardLiftCommand implements Callable<Integer> {
 
     /** Keeps the lifts that the file has already, so that running the command again completes them. */
     private List<GuardLift> sign(WantedLifts wanted, GuardFile file) {
-        ClusterGuard applied = wanted.guard();
+        AppliedGuard applied = wanted.guard();
         DeletionGuard checked = file.guard();
         file.requireBasedOn(applied.guard());
         Instant now = user.clock().instant();
@@ -265,11 +274,15 @@ public final class GuardLiftCommand implements Callable<Integer> {
         lifts.forEach(lift -> describe(applied, lift));
         boolean signed = file.editor().isSignedBy(own);
         if (!signed && kept.stream().anyMatch(lift -> !GuardFile.contains(applied.guard(), lift))) {
-            confirm("Somebody else wrote this lift. Sign it?", "To sign this lift, run:\n  " + file.signCommand());
-        } else if (subject.change != null && confirmed == null && (!signed || file.differsFrom(lifts))) {
-            confirm("Sign this?", "Without a terminal, read the list above, and add --confirm " + digest);
+            confirm(
+                    "Somebody else wrote this lift. Sign it?",
+                    "To sign this lift, run:\n  " + file.editor().signCommand());
+        } else if (subject.change != null
+                && (confirmed == null || applied.route() instanceof PullRequestRoute)
+                && (!signed || file.differsFrom(lifts))) {
+            confirm(wanted);
         }
-        if (!DocumentSearch.same(checked, file.guard())) {
+        if (!SettingsSet.same(checked, file.guard())) {
             throw new UserError(
                     Exit.BAD_INPUT,
                     "nothing was signed: " + file.editor().file()
@@ -280,9 +293,16 @@ public final class GuardLiftCommand implements Callable<Integer> {
         } else if (!signed) {
             file.editor().sign(own);
         }
-        say("Signed version " + file.guard().getSpec().version + " in "
-                + file.editor().file());
+        say("Signed version " + file.guard().getSpec().version + " of the guard " + applied.name() + ".");
         return lifts;
+    }
+
+    private void confirm(WantedLifts wanted) {
+        if (wanted.guard().route() instanceof PullRequestRoute) {
+            new SigningPrompt(new Dialog(spec, user)).type(wanted.addresses());
+        } else {
+            confirm("Sign this?", "Without a terminal, read the list above, and add --confirm " + digest);
+        }
     }
 
     private void confirm(String question, String otherwise) {
@@ -291,24 +311,13 @@ public final class GuardLiftCommand implements Callable<Integer> {
         }
     }
 
-    private void describe(ClusterGuard applied, GuardLift lift) {
+    private void describe(AppliedGuard applied, GuardLift lift) {
         say("Lift of " + applied.name() + " for " + lift.address + ", until " + lift.until);
         if (lift.dataNotNeeded != null) {
             say("No backup exists, and the data is not needed: " + lift.dataNotNeeded);
         }
         if (lift.backup != null) {
             say("Backup: " + lift.backup.copy + ", taken " + lift.backup.taken + ", restored " + lift.backup.restored);
-        }
-    }
-
-    private void apply(ClusterGuard applied, GuardFile file, String address) {
-        DeletionGuard next = file.guard();
-        applied.apply(next);
-        if (!applied.await(next.getSpec().version, address, Duration.ofSeconds(timeout))) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "the lift is applied, but the state of " + next.getSpec().stack + " has no " + address
-                            + ". Unless the change imports it, check the address and its instance key, and lift that one");
         }
     }
 

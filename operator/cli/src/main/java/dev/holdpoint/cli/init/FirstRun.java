@@ -11,6 +11,7 @@ import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ final class FirstRun {
     private final StarterPolicy policy;
     private final ApproverRoster roster;
     private final Contributors contributors;
+    private final Optional<SpareKey> spare;
     private final String pin;
     private final SecretsPlace secrets;
     private final BranchSetup branch;
@@ -70,6 +72,10 @@ final class FirstRun {
         contributors = Contributors.find(
                 context, forge, roster.getSpec(), team.caller().map(Team.Caller::name), users.accounts());
         contributors.addTo(roster.getSpec());
+        spare = SpareKey.offer(context, team, folder);
+        spare.ifPresent(it -> roster.getSpec().people.stream()
+                .filter(person -> person.name.equals(team.caller().orElseThrow().name()))
+                .forEach(person -> StarterFiles.addKey(person, it.key(), now.toString())));
         CanonicalSettings texts = new CanonicalSettings();
         if (texts.roster(roster) instanceof Parsed.Bad<Roster>(var reason)) {
             throw InitContext.wrong("these accounts make no valid roster: " + reason
@@ -81,6 +87,7 @@ final class FirstRun {
                 List.of(secrets.folder().secrets(), secrets.folder().statesKey()),
                 "pass another folder with --secrets");
         repository = site.spec();
+        repository.settingsPath = RepoPath.SETTINGS;
         EgressRule.toRepository(repository.url).ifPresent(rule -> StarterValues.allow(values, rule));
         repository.stateCopies = copies.orElse(null);
         repository.baseBranch =
@@ -170,6 +177,8 @@ final class FirstRun {
         context.row("Merges", "by the forge after the apply, which waits for all rules of " + repository.baseBranch);
         context.row(
                 "", "a pull request's other files are merged with it once it has the reviews that the branch requires");
+        context.row("Settings", "change by pull request, in " + repository.settingsPath + " of the repository");
+        spare.ifPresent(it -> context.row("Spare key", it.key() + " (" + it.file() + ")"));
         branch.print(context);
         stacks.print(context);
         stacks.local().print(stacks.stacks(), true);
@@ -292,6 +301,7 @@ final class FirstRun {
                 users.reader()));
         files.addSecret(secrets.ignoreFile());
         files.addSecret(LocalFiles.files(stacks.stacks(), secrets.folder()));
+        spare.ifPresent(it -> files.addSecret(Map.of(it.file(), it.text())));
         files.add(settings);
         files.add(stacks.cloud().roles().files());
         files.add(
@@ -306,6 +316,8 @@ final class FirstRun {
         context.say("Wrote " + folder.root() + ". It contains no secrets; keep it in Git.");
         context.say("The private keys and tokens wait in " + secrets.folder().root() + " until you install.");
         context.say("Back up " + secrets.folder().statesKey() + ": without it, nobody can decrypt your states.");
+        spare.ifPresent(it -> context.say(
+                "Move " + it.file() + " off this machine now: it has no passphrase, and signs in your name."));
         return List.copyOf(settings.keySet());
     }
 

@@ -87,7 +87,7 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
                 .orElseGet(() -> {
                     if (!context.asks()) {
                         throw InitContext.wrong(
-                                "--author and --bot need a token that can read the repository and look up users; pass --token-file or set $HOLDPOINT_TOKEN. It is not stored");
+                                "adding an account needs a token that can read the repository and look up users; pass --token-file or set $HOLDPOINT_TOKEN. It is not stored");
                     }
                     return context.secret(
                             "A token that can read the repository and look up users (it is not stored)",

@@ -58,6 +58,7 @@ public final class InitCommand implements Callable<Integer> {
             "--operator-app",
             "--attestor-app",
             "--approver",
+            "--spare-key",
             "--agent",
             "--image",
             "--installer",

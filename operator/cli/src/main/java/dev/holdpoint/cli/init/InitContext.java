@@ -4,6 +4,7 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptText;
 import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.settings.SettingsFolder;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.git.Trust;
@@ -49,6 +50,17 @@ record InitContext(
             PrintWriter out,
             Optional<Prompter> prompter) {
         this(options, environment, files, out, prompter, new HashMap<>());
+    }
+
+    /** For a command that reuses a part of {@code init}. */
+    static InitContext of(InitOptions options, Dialog dialog) {
+        ProxyProperties.of(dialog.user().environment()).forEach(System.getProperties()::putIfAbsent);
+        return new InitContext(
+                options,
+                dialog.user().environment(),
+                dialog.input(),
+                dialog.spec().commandLine().getOut(),
+                Prompter.ofConsole());
     }
 
     static UserError wrong(String message) {

@@ -101,6 +101,13 @@ final class InitOptions {
     Path key;
 
     @Option(
+            names = "--spare-key",
+            paramLabel = "FILE",
+            description =
+                    "write a second key of yours to this new file, to keep offline (default: ask; none with --yes)")
+    String spareKey;
+
+    @Option(
             names = "--agent",
             paramLabel = "NAME[=OWNER]",
             split = ",",

@@ -52,6 +52,10 @@ final class LaterRun {
                     + ShellWord.of(folder.repository()) + " --key "
                     + ShellWord.of(key.orElseThrow().file()));
         }
+        if (repository.getSpec().settingsPath != null) {
+            context.say("If settings have changed by pull request, first run this in a clone: holdpoint settings pull "
+                    + ShellWord.of(folder.root()));
+        }
         addition = context.options().authors.isEmpty() && context.options().bots.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new RosterAddition(context, folder, repository.getSpec(), key));
@@ -63,6 +67,8 @@ final class LaterRun {
                 .filter(any -> context.options().repo != null)
                 .map(token -> "reader:" + token);
         template = template(
+                context,
+                folder,
                 name,
                 known.stream()
                         .filter(this::isTrusted)
@@ -110,7 +116,8 @@ final class LaterRun {
     }
 
     /** New stacks get what all trusted earlier ones have in common. */
-    private NewStacks.Template template(String repository, List<StackSpec> earlier) {
+    static NewStacks.Template template(
+            InitContext context, InstallFolder folder, String repository, List<StackSpec> earlier) {
         List<String> requesters = earlier.isEmpty()
                 ? List.of(StarterFiles.AGENTS + "*")
                 : requesters(earlier.getFirst()).stream()

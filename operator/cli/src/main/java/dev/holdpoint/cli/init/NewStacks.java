@@ -53,7 +53,7 @@ record NewStacks(
         LocalFiles local,
         CiReport ci) {
     private static final String HEADING =
-            "Written by `holdpoint init`. After an edit, `holdpoint settings edit` raises the version and signs it again.";
+            "Written by `holdpoint init`. Every edit needs new signatures (docs/policy/change-settings.md).";
     private static final int MAX_TYPES = 64;
     private static final int MAX_NAME = 63;
 

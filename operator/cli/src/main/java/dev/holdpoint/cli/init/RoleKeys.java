@@ -32,7 +32,7 @@ final class RoleKeys {
         this.states = states;
     }
 
-    private static String signingKey(String role) {
+    static String signingKey(String role) {
         try (TemporaryFolder folder = TemporaryFolder.create()) {
             Path file = folder.path().resolve(role);
             Process process = new ProcessBuilder(

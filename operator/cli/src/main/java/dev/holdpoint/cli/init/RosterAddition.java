@@ -15,7 +15,6 @@ import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,7 +108,9 @@ final class RosterAddition {
     /** Returns the signatures that the new version lacks. */
     List<String> write() {
         long version = editor.people().getSpec().version + 1;
-        editor.append(version, Map.of("people", added.authors(), "agents", added.bots()), key);
+        ApproverRoster next = (ApproverRoster) new CanonicalSettings().unsigned(editor.people(), version);
+        added.addTo(next.getSpec());
+        editor.revise(next, key);
         context.say("");
         context.say("Wrote and signed version " + version + " of " + editor.file() + ".");
         return editor.missing().stream()

@@ -8,12 +8,15 @@ import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.RosterProfile;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.cli.adopt.SettingsYaml;
+import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.forge.ForgeDirectory;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The roster, the agents' accounts and the README of a new folder. */
 final class StarterFiles {
@@ -83,17 +86,20 @@ final class StarterFiles {
 
     private static PersonSpec person(Approver approver, String forge, Instant now) {
         PersonSpec person = person(approver.profile(), forge);
-        person.keys = approver.keys().isEmpty()
-                ? null
-                : approver.listedKeys().stream()
-                        .map(key -> {
-                            PersonKey listed = new PersonKey();
-                            listed.publicKey = key.line();
-                            listed.added = now.toString();
-                            return listed;
-                        })
-                        .toList();
+        approver.listedKeys().forEach(key -> addKey(person, key, now.toString()));
         return person;
+    }
+
+    /** A key that the person has already keeps its date. */
+    static void addKey(PersonSpec person, SshPublicKey key, String now) {
+        List<PersonKey> held = Objects.requireNonNullElse(person.keys, List.of());
+        if (held.stream()
+                .noneMatch(it -> SshPublicKey.parseLine(it.publicKey).ok().equals(Optional.of(key)))) {
+            PersonKey listed = new PersonKey();
+            listed.publicKey = key.line();
+            listed.added = now;
+            person.keys = Stream.concat(held.stream(), Stream.of(listed)).toList();
+        }
     }
 
     static String text(ApproverRoster roster) {
@@ -162,9 +168,10 @@ final class StarterFiles {
     |---|---|
     | Install, or apply edits | `holdpoint install .` |
     | Give an agent access | `holdpoint agent kubeconfig %2$s --out ~/%2$s.kubeconfig` |
-    | Edit a setting | `holdpoint settings edit -f settings/FILE` |
-    | Add stacks for new root modules | `holdpoint init .` |
-                | Add an author or a bot | `holdpoint init . --repo URL --author LOGIN`, or `--bot LOGIN` |
+    | Add a person or a stack, in a clone of your repository | `holdpoint roster add LOGIN`, `holdpoint stack add` |
+
+                After the installation, settings change by pull request, in `.holdpoint/settings` of your repository.
+                Before you edit them here instead, update this folder from a clone: `holdpoint settings pull DIR`.
     """.formatted(signing, team.agents().keySet().iterator().next());
     }
 }

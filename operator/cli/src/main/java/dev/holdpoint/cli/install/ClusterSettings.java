@@ -99,7 +99,7 @@ final class ClusterSettings {
         return written;
     }
 
-    private HasMetadata replace(HasMetadata found, HasMetadata wanted) {
+    HasMetadata replace(HasMetadata found, HasMetadata wanted) {
         var metadata = found.getMetadata()
                 .edit()
                 .addToLabels(wanted.getMetadata().getLabels())

@@ -7,7 +7,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsFolder;
 import dev.holdpoint.cli.settings.SettingsInput;
-import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param named the folder or file of {@code --dir}
  * @param roster the cluster's
  */
-public record DocumentSearch(
+record DocumentSearch(
         SettingsInput input, Optional<Path> named, Map<String, String> environment, ApproverRoster roster) {
     /** Searches the folders in order, and skips those of other installations. */
     public Optional<DocumentEditor> find(Class<? extends HasMetadata> kind, String name) {
@@ -35,7 +35,7 @@ public record DocumentSearch(
                 List<HasMetadata> objects = input.objects(file);
                 for (int i = 0; i < objects.size(); i++) {
                     HasMetadata object = objects.get(i);
-                    otherRoster |= object instanceof ApproverRoster && !same(object, roster);
+                    otherRoster |= object instanceof ApproverRoster && !SettingsSet.same(object, roster);
                     if (kind.isInstance(object)
                             && name.equals(object.getMetadata().getName())) {
                         found = Optional.of(new DocumentEditor(input, file, i, roster));
@@ -47,12 +47,6 @@ public record DocumentSearch(
             }
         }
         return Optional.empty();
-    }
-
-    /** Ignores the signatures. */
-    public static boolean same(HasMetadata one, HasMetadata other) {
-        CanonicalSettings texts = new CanonicalSettings();
-        return texts.document(one).fingerprint().equals(texts.document(other).fingerprint());
     }
 
     private List<Path> folders() {

@@ -10,6 +10,7 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.SettingsFolder;
 import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The signed settings of an installation's folder, in the order in which they are applied. */
 record FolderSettings(List<Document> documents) {
@@ -58,6 +60,26 @@ record FolderSettings(List<Document> documents) {
                     Exit.BAD_INPUT, folder + " has " + rosters + " rosters; an installation needs exactly one");
         }
         return settings;
+    }
+
+    /** The same with the cluster's version of each document that a pull request has changed since. */
+    FolderSettings withDelivered(Map<String, HasMetadata> inForce, Consumer<String> note) {
+        if (all(ChangeRepository.class).stream().allMatch(it -> it.getSpec().settingsPath == null)) {
+            return this;
+        }
+        return new FolderSettings(documents.stream()
+                .map(own -> {
+                    HasMetadata newer = inForce.get(own.id());
+                    if (newer == null
+                            || newer instanceof ChangeRepository
+                            || SettingsSet.version(newer) <= SettingsSet.version(own.object())) {
+                        return own;
+                    }
+                    note.accept(own.id() + " stays at version " + SettingsSet.version(newer) + "; the older one in "
+                            + own.file() + " is not used");
+                    return new Document(own.file(), newer);
+                })
+                .toList());
     }
 
     Document roster() {

@@ -9,6 +9,8 @@ import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.StandardOutput;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
@@ -154,7 +156,7 @@ public final class InstallCommand implements Callable<Integer> {
     }
 
     private int install(
-            KubernetesClient client, Helm helm, ChartValues values, List<HasMetadata> agents, FolderSettings settings) {
+            KubernetesClient client, Helm helm, ChartValues values, List<HasMetadata> agents, FolderSettings inFolder) {
         PrintWriter out = spec.commandLine().getOut();
         ProgressLog log = new ProgressLog(out, Duration.ofSeconds(timeout));
         ClusterCheck check = new ClusterCheck(client, values, log::warn);
@@ -167,6 +169,7 @@ public final class InstallCommand implements Callable<Integer> {
                                 values.file() + " names another image than this release's, " + own
                                         + ". With an image of another release, nothing is applied (docs/install/install.md#upgrades)."));
         ClusterSettings stored = new ClusterSettings(client);
+        FolderSettings settings = inFolder.withDelivered(stored.inForce(), log::warn);
         PendingRecovery recovery = new PendingRecovery(settings);
         new FolderSignatures(values.rosterPin(), recovery.inForce(stored.inForce())).require(settings);
         stored.requireReferences(settings);
@@ -232,6 +235,8 @@ public final class InstallCommand implements Callable<Integer> {
         });
         stored.besides(settings)
                 .forEach(id -> log.warn(id + " is in the cluster but not in the folder, and stays in force"));
+        SettingsInRepository.propose(
+                usable, new InstallFolder(root), values.rosterPin(), new Dialog(spec, UserSession.ofProcess()), log);
         if (!keepSecrets && differing.isEmpty() && keys.deleteFile()) {
             log.ok("deleted the local copy of keys and tokens, " + local.secrets());
         }

@@ -1,7 +1,16 @@
 package dev.holdpoint.cli.install;
 
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.KnownFolders;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.core.digest.Sha256;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The folder that {@code init} writes and {@code install} reads. It contains no secret, and belongs in Git. */
 public record InstallFolder(Path root) {
@@ -43,5 +52,19 @@ public record InstallFolder(Path root) {
 
     public Path guards() {
         return settings().resolve("guards");
+    }
+
+    /** The folder of this installation: the current one, or one that the user has installed from. */
+    public static Optional<InstallFolder> find(Sha256 pin, SettingsInput files, Map<String, String> environment) {
+        try {
+            return Stream.concat(Stream.of(Path.of(".")), new KnownFolders(environment).all().stream())
+                    .map(InstallFolder::new)
+                    .filter(it ->
+                            Files.exists(it.values()) && files.text(it.values()).contains(pin.hex()))
+                    .findFirst();
+        } catch (IOException e) {
+            throw new UserError(
+                    Exit.BAD_INPUT, "cannot read the list of your folders (" + e.getMessage() + "); pass --dir");
+        }
     }
 }

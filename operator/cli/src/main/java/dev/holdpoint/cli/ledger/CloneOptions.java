@@ -3,6 +3,8 @@ package dev.holdpoint.cli.ledger;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.core.digest.Sha256;
@@ -62,6 +64,18 @@ public final class CloneOptions {
                         "the clone in " + clone.folder() + " has no branch holdpoint-ledger."
                                 + " Use a clone of the repository for which Holdpoint is installed."));
         return FetchedLedger.verified(clone, commit, root).history();
+    }
+
+    /** The clone and its remote; empty if the folder is no clone with that remote. */
+    public Optional<ChangeRemote> remote(UserSession user) {
+        return Optional.of(new ChangeRemote(
+                        new Clone(
+                                (folder == null ? Path.of(".") : folder)
+                                        .toAbsolutePath()
+                                        .normalize(),
+                                user.environment()),
+                        remote))
+                .filter(it -> it.git().attempt("remote", "get-url", remote).exit() == 0);
     }
 
     private Clone local() {

@@ -63,7 +63,7 @@ public final class FetchedLedger {
      *
      * @throws UserError if it does not verify
      */
-    static LedgerProof.Result.Sound verified(Clone clone, String commit, Optional<Sha256> root) {
+    public static LedgerProof.Result.Sound verified(Clone clone, String commit, Optional<Sha256> root) {
         try {
             return switch (new LedgerInClone(clone, commit).prove(new LedgerProof(root), Optional.empty())) {
                 case LedgerProof.Result.Broken(var file, var why) -> throw broken(file, why);

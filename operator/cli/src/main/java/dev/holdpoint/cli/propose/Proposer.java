@@ -203,8 +203,9 @@ public final class Proposer {
         StackChoice.Origin origin = StackChoice.origin(list(ChangeRepository.class), tree.remotes());
         List<InfrastructureStack> stacks = list(InfrastructureStack.class).stream()
                 .filter(stack -> stack.getSpec()
-                        .repository
-                        .equals(origin.repository().getMetadata().getName()))
+                                .repository
+                                .equals(origin.repository().getMetadata().getName())
+                        && stack.getSpec().active())
                 .toList();
         String from = Objects.requireNonNullElseGet(base, origin::base);
         if (base == null) {

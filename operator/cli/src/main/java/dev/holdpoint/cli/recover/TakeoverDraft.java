@@ -58,7 +58,8 @@ final class TakeoverDraft {
                 + ledger.history().number() + " entries, head "
                 + ledger.history().head().hex());
         settings.absent()
-                .forEach(id -> say.accept("warning: " + id + " is in the ledger and not in the folder. Add it, unless"
+                .forEach(id -> say.accept("warning: " + id
+                        + " is in the ledger and not in the folder. Add it with `holdpoint settings pull DIR`, unless"
                         + " it was deleted on purpose."));
         versions = Takeovers.versions(ledger.history());
         if (isAmendment() && versions.getLast().recovery == null) {

@@ -2,12 +2,14 @@ package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.settings.CanonicalSettings;
-import dev.holdpoint.settings.SettingsRevision;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +26,17 @@ import java.util.TreeSet;
  * @param index of the document in the file, from 0
  * @param people the roster in force
  */
-public record DocumentEditor(SettingsInput input, Path file, int index, ApproverRoster people) {
+public record DocumentEditor(
+        SettingsInput input, Path file, int index, ApproverRoster people, Optional<Sha256> rosterPin) {
+    public DocumentEditor(SettingsInput input, Path file, int index, ApproverRoster people) {
+        this(input, file, index, people, Optional.empty());
+    }
+
+    /** An editor whose revisions name this installation. */
+    public DocumentEditor boundTo(Sha256 pin) {
+        return new DocumentEditor(input, file, index, people, Optional.of(pin));
+    }
+
     /** As the file has it now. */
     public HasMetadata object() {
         return input.objects(file).get(index);
@@ -64,34 +76,28 @@ public record DocumentEditor(SettingsInput input, Path file, int index, Approver
         write(input.text(file), key);
     }
 
-    /**
-     * Sets the version and one field, and replaces all signatures by the user's.
-     *
-     * @param yaml as {@link SettingsRevision#withField} takes it
-     */
-    public void revise(long version, String field, String yaml, UserKey key) {
-        revise(version, Map.of(field, Optional.of(yaml)), key);
+    /** Writes this object's spec, with the user's signature in place of all others. */
+    public void revise(HasMetadata next, UserKey key) {
+        HasMetadata bound =
+                rosterPin.map(pin -> new CanonicalSettings().boundTo(pin, next)).orElse(next);
+        write(
+                SpecRewrite.of(
+                                input.text(file),
+                                index,
+                                object(),
+                                new CanonicalSettings().unsigned(bound, SettingsSet.version(next)))
+                        .orElseThrow(this::notEditable),
+                key);
     }
 
-    /** The same for several fields. One without a value is removed. */
-    public void revise(long version, Map<String, Optional<String>> fields, UserKey key) {
-        Optional<String> edited = SettingsRevision.revise(input.text(file), index, version);
-        for (Map.Entry<String, Optional<String>> field : fields.entrySet()) {
-            edited = edited.flatMap(text -> field.getValue().isPresent()
-                    ? SettingsRevision.withField(
-                            text, index, field.getKey(), field.getValue().get())
-                    : SettingsRevision.withoutField(text, index, field.getKey()));
-        }
-        write(edited.orElseThrow(this::notEditable), key);
+    /** Writes this object's spec and signatures as they are. */
+    void replace(HasMetadata next) {
+        String text = SpecRewrite.of(input.text(file), index, object(), next).orElseThrow(this::notEditable);
+        new SettingsSigner(input, file).write(file, text);
     }
 
-    /** Sets the version, adds items to the lists with these names, and replaces all signatures by the user's. */
-    public void append(long version, Map<String, List<?>> items, UserKey key) {
-        Optional<String> edited = SettingsRevision.revise(input.text(file), index, version);
-        for (Map.Entry<String, List<?>> list : items.entrySet()) {
-            edited = edited.flatMap(text -> ListAppend.append(text, index, list.getKey(), list.getValue()));
-        }
-        write(edited.orElseThrow(this::notEditable), key);
+    public String signCommand() {
+        return "holdpoint settings sign -f " + ShellWord.of(file);
     }
 
     private UserError notEditable() {

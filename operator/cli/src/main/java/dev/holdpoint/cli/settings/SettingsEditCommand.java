@@ -3,6 +3,7 @@ package dev.holdpoint.cli.settings;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SshPublicKey;
@@ -230,7 +231,9 @@ public final class SettingsEditCommand implements Callable<Integer> {
                 .flatMap(document ->
                         signers.get().missing(document).stream().map(why -> "  " + document.id() + ": " + why))
                 .toList();
-        if (missing.isEmpty()) {
+        if (LocalPaths.withSlashes(file.toAbsolutePath()).contains("/.holdpoint/settings")) {
+            say("Commit the file, and open a pull request. Holdpoint's comment there says who must sign.");
+        } else if (missing.isEmpty()) {
             say("No signature is missing. Apply it: kubectl apply --server-side -f " + ShellWord.of(file));
         } else {
             say("Still missing:");

@@ -4,7 +4,11 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SshPublicKey;
+import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.proposal.FieldDifference;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -72,7 +76,9 @@ public final class SettingsSignCommand implements Callable<Integer> {
         Optional<Roster> named = roster.filter(any -> person != null).map(object -> input.read(file, object));
         Optional<Roster> ofFolder =
                 roster.filter(any -> Files.isDirectory(file)).map(object -> input.read(file, object));
-        new SettingsSigner(input, key == null ? ownKey(input, files) : key, program)
+        Path own = key == null ? ownKey(input, files) : key;
+        show(objects(input, files), own);
+        new SettingsSigner(input, own, program)
                 .sign(files, signer -> {
                     named.ifPresent(it -> demandTheirs(input, it, signer));
                     // A later roster is signed under the previous one, which may have other keys.
@@ -85,6 +91,21 @@ public final class SettingsSignCommand implements Callable<Integer> {
         });
         out.flush();
         return Exit.DONE;
+    }
+
+    /** On standard error, where a passphrase is asked for next. */
+    private void show(List<HasMetadata> objects, Path own) {
+        PrintWriter err = spec.commandLine().getErr();
+        Optional<UserKey> known = UserKey.read(own).ok();
+        for (HasMetadata object : objects) {
+            SettingsDocument document = new CanonicalSettings().document(object);
+            if (known.filter(it -> SettingsSigner.signedBy(document, it.key())).isEmpty()) {
+                err.println(Sentences.visible("To sign: " + document.id()));
+                FieldDifference.of(Optional.empty(), object)
+                        .forEach(line -> err.println(Sentences.visible(" " + line.substring(1))));
+            }
+        }
+        err.flush();
     }
 
     private Path ownKey(SettingsInput input, List<Path> files) {

@@ -142,7 +142,7 @@ final class GuardLiftCommandTest {
         assertBad("--dir", ANSWERS, GUARD, DATABASE);
         assertThat(new KnownFolders(shop.user().at(world.now, "").environment()).remember(moved))
                 .isEmpty();
-        assertThat(shop.lift(ANSWERS, GUARD, DATABASE).output()).contains("Signed version 2 in " + moved);
+        assertThat(shop.lift(ANSWERS, GUARD, DATABASE).output()).contains("Signed version 2", "Version 2 in " + moved);
     }
 
     private void assertBad(String message, String typed, String... arguments) throws IOException {

@@ -72,7 +72,7 @@ final class DriftQueue {
 
     /** New settings are checked at once, and so is an apply that may have corrected the drift or the failure. */
     boolean isDue(InfrastructureStack stack) {
-        if (stack.getSpec().drift == null) {
+        if (stack.getSpec().drift == null || !stack.getSpec().active()) {
             return false;
         }
         String name = stack.getMetadata().getName();

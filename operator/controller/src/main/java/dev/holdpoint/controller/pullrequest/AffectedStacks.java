@@ -52,11 +52,12 @@ final class AffectedStacks {
         }
     }
 
-    /** The signed stacks of the context's repository, including deleted ones. */
+    /** The signed stacks of the context's repository, including deleted ones, without retired ones. */
     static List<RecordedStack> ofRepository(ChangeContext context) {
         String repository = context.settings().repository().getMetadata().getName();
         return RecordedStack.besides("", context.history().proven()).stream()
-                .filter(stack -> stack.spec().repository.equals(repository))
+                .filter(stack -> stack.spec().repository.equals(repository)
+                        && stack.spec().active())
                 .toList();
     }
 
@@ -156,7 +157,9 @@ final class AffectedStacks {
     /** The signed stack of this name, unless it was deleted. */
     Optional<RecordedStack> installed(ChangeContext context, String name) {
         return RecordedStack.besides("", context.history().proven()).stream()
-                .filter(it -> it.name().equals(name) && settings.stack(name).isPresent())
+                .filter(it -> it.name().equals(name)
+                        && it.spec().active()
+                        && settings.stack(name).isPresent())
                 .findFirst();
     }
 

@@ -1,6 +1,5 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
@@ -9,6 +8,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.SplitView;
+import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.PlanScopes;
@@ -141,7 +141,9 @@ public final class ChangeSplitter {
                                 affected.of(context, base, commit, edited, always),
                                 last,
                                 name -> affected.installed(context, name),
-                                ChangeSplitter::takesPart, (stacks, left) -> PlanGroup.together(stacks, left, context.settings().observes())))
+                                ChangeSplitter::takesPart,
+                                (stacks, left) -> PlanGroup.together(
+                                        stacks, left, context.settings().observes())))
                         .filter(selection -> selection.group().containsAll(always)));
     }
 }

@@ -1,11 +1,11 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.core.flow.pullrequest.CommandFlow;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Person;
+import dev.holdpoint.core.flow.pullrequest.CommandFlow;
 import dev.holdpoint.core.flow.pullrequest.CommandProblem;
 import dev.holdpoint.core.flow.pullrequest.PlanCommand;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
@@ -185,17 +185,21 @@ final class CommentCommands {
                 .max(Comparator.comparing(it -> allow.commit().equals(Optional.of(it.getStatus().permission.commit))));
         Optional<PermissionStatus> asked =
                 change.map(InfrastructureChange::getStatus).flatMap(PermissionText::awaited);
-        
+
         Optional<String> person = discussion
                 .context()
                 .settings()
                 .roster()
                 .holderOf(discussion.account(command.author()))
-                .map(Person::name)
-                ;
-Optional<CommandProblem> problem = CommandFlow.allow(asked.map(it -> new CommandFlow.Awaited(allow.commit().equals(Optional.of(it.commit)), it.byComment, person.filter(it.eligible::contains).isPresent())));
-if (problem.isPresent()) { return PullRequestNotices.reply(problem.get(), ""); }
-writer.write(change.orElseThrow(), status -> {
+                .map(Person::name);
+        Optional<CommandProblem> problem = CommandFlow.allow(asked.map(it -> new CommandFlow.Awaited(
+                allow.commit().equals(Optional.of(it.commit)),
+                it.byComment,
+                person.filter(it.eligible::contains).isPresent())));
+        if (problem.isPresent()) {
+            return PullRequestNotices.reply(problem.get(), "");
+        }
+        writer.write(change.orElseThrow(), status -> {
             status.allowedCommit = asked.get().commit;
             status.allowedBy = person.get();
         });
@@ -215,12 +219,14 @@ writer.write(change.orElseThrow(), status -> {
                                 && change.getStatus().stop != null
                                 && ChangeGroup.phase(change) == Phase.Failed))
                 .toList();
-        
+
         List<String> others = stoppable.stream()
                 .map(ChangeGroup::stack)
                 .filter(stack -> !discussion.isApprover(command.author(), stack))
                 .toList();
-        return CommandFlow.stop(stoppable.size(), others.size()).map(problem -> PullRequestNotices.reply(problem, "")).orElseGet(() -> PullRequestNotices.stopping(stop.kill(), others));
+        return CommandFlow.stop(stoppable.size(), others.size())
+                .map(problem -> PullRequestNotices.reply(problem, ""))
+                .orElseGet(() -> PullRequestNotices.stopping(stop.kill(), others));
     }
 
     private String withdraw(Discussion discussion, CommentCommand command, List<InfrastructureChange> changes) {

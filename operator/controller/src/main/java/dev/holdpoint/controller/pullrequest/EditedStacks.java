@@ -1,7 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.core.flow.pullrequest.PlanGroup;
-import java.util.stream.Stream;
 import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -10,7 +9,7 @@ import dev.holdpoint.settings.RecordedStack;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The stacks that an ordinary pull request edits.
@@ -23,11 +22,18 @@ record EditedStacks(Optional<String> next, Optional<StackSelection> selection, N
         ChangeContext context = subject.context();
         List<AffectedStacks.Affected> affected =
                 subject.parts().stacks().of(context, context.baseHead(), subject.source(), edited);
-        List<AffectedStacks.Affected> ordered = Stream.concat(retried(subject, affected).stream(), affected.stream()).toList();
- return new EditedStacks(ordered.stream().findFirst().map(it -> it.stack().name()),
- StackSelection.of(ordered, subject.group(), name -> subject.parts().stacks().installed(context, name), PullRequestAuthors::arePlanned,
-  (stacks, left) -> PlanGroup.of(stacks, left, subject.failed().isPresent(), subject::mayPush)),
- new NewRootModules(subject, context.baseHead(), edited, affected));
+        List<AffectedStacks.Affected> ordered = Stream.concat(retried(subject, affected).stream(), affected.stream())
+                .toList();
+        return new EditedStacks(
+                ordered.stream().findFirst().map(it -> it.stack().name()),
+                StackSelection.of(
+                        ordered,
+                        subject.group(),
+                        name -> subject.parts().stacks().installed(context, name),
+                        PullRequestAuthors::arePlanned,
+                        (stacks, left) ->
+                                PlanGroup.of(stacks, left, subject.failed().isPresent(), subject::mayPush)),
+                new NewRootModules(subject, context.baseHead(), edited, affected));
     }
 
     private static Optional<RecordedStack> recorded(IntakeSubject subject, String name) {

@@ -10,6 +10,7 @@ import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Edits;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Origin;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Unapplied;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
 import dev.holdpoint.reconcile.Withdrawals;
@@ -35,6 +36,8 @@ final class IntakeObserver {
     /** Empty if there is nothing to plan. */
     final LazyFact<Optional<PullRequestPlanner>> planner = new LazyFact<>(this::readPlanner);
 
+    final LazyFact<SettingsPullRequest> settings;
+
     private final ChangeContext context;
     private final Origin origin;
     private final Optional<InfrastructureChange> failed;
@@ -51,6 +54,7 @@ final class IntakeObserver {
         this.context = discussion.context();
         this.origin = origin;
         this.failed = failed;
+        this.settings = new LazyFact<>(() -> new SettingsPullRequest(discussion));
         this.head = new LazyFact<>(() -> fetch(discussion));
         this.written = new LazyFact<>(() -> CommentCommands.read(discussion));
     }
@@ -87,6 +91,17 @@ final class IntakeObserver {
         if (pull.head().startsWith("holdpoint/")) {
             return new Origin.Change();
         }
+        if (discussion.context().settings().repository().getSpec().settingsPath != null) {
+            if (pull.own() && pull.head().startsWith(Repository.SETTINGS_BRANCHES)) {
+                return new Origin.SettingsDraft();
+            }
+            if ((!planning || pull.own())
+                    && pull.state() == PullRequestState.Open
+                    && fetch(discussion) instanceof UntrustedRef.Here
+                    && editsSettings(discussion)) {
+                return new Origin.Author();
+            }
+        }
         return planning && !pull.own()
                 ? new Origin.Author()
                 : new Origin.Unplanned(
@@ -94,6 +109,15 @@ final class IntakeObserver {
                         new LazyFact<>(() -> fetch(discussion) instanceof UntrustedRef.Here
                                 ? unapplied(parts, discussion.context(), pull.headCommit())
                                 : Unapplied.ENFORCED));
+    }
+
+    private static boolean editsSettings(Discussion discussion) {
+        return discussion
+                .context()
+                .pullRequestCommits()
+                .pending(discussion.pull().headCommit())
+                .filter(paths -> SettingsPullRequest.isAmong(discussion.context(), paths))
+                .isPresent();
     }
 
     static Unapplied unapplied(PullRequestDependencies parts, ChangeContext context, String commit) {
@@ -172,6 +196,14 @@ final class IntakeObserver {
         if (!isSplit() && head.get() instanceof UntrustedRef.TooMuch(var why)) {
             return new Edits.Unreadable(
                     why + ". Remove the large file from the branch's whole history, and push the branch again.");
+        }
+        if (!isSplit() && edited.get().isPresent()) {
+            if (origin instanceof Origin.SettingsDraft || editsSettings(discussion)) {
+                return settings.get().view();
+            }
+            if (edited.get().orElseThrow().roots().removesRoot()) {
+                return new Edits.RemovedRoot();
+            }
         }
         if (planner.get().isPresent()) {
             return planner.get().orElseThrow().view();

@@ -8,17 +8,23 @@ import dev.holdpoint.core.flow.pullrequest.Replies;
 import dev.holdpoint.core.flow.pullrequest.Reply;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forge.CommitStatus;
+import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.text.PullRequestNotices;
+import java.util.List;
+import java.util.Optional;
 
 /** Performs the steps of {@link IntakeFlow} for one pull request. */
 record IntakePerformer(PullRequestDependencies parts, IntakeObserver seen) {
-    static void run(IntakeObserver seen) {
+    /** Returns false if the pull request must be examined again. */
+    static boolean run(IntakeObserver seen) {
         IntakeSnapshot snapshot = seen.snapshot();
-        Replies.run(
-                (Replies<IntakeStep> steps) -> IntakeFlow.decide(snapshot, steps),
-                new IntakePerformer(seen.parts, seen)::perform,
-                IntakeStep.Done.class);
+        return Replies.run(
+                        (Replies<IntakeStep> steps) -> IntakeFlow.decide(snapshot, steps),
+                        new IntakePerformer(seen.parts, seen)::perform,
+                        IntakeStep.Last.class)
+                instanceof IntakeStep.Done;
     }
 
     static CommitStatus status(IntakeStep.SetStatus step, String link) {
@@ -35,7 +41,11 @@ record IntakePerformer(PullRequestDependencies parts, IntakeObserver seen) {
     private Reply perform(IntakeStep step) {
         Forge.PullRequest pull = seen.discussion.pull();
         switch (step) {
-            case IntakeStep.Action action -> act(action);
+            case IntakeStep.Action action -> {
+                return act(action);
+            }
+            case IntakeStep.ShowSettings show ->
+                seen.subject.get().notice(seen.settings.get().comment(show));
             case IntakeStep.CreateChanges(var byCommand) ->
                 planner().plan(seen.commands.get().options().filter(any -> byCommand));
             case IntakeStep.Withdraw(var reason) ->
@@ -53,12 +63,14 @@ record IntakePerformer(PullRequestDependencies parts, IntakeObserver seen) {
                                         PullRequestNotices.marker(stack),
                                         planner().selection().marker()));
             case IntakeStep.SetStatus status -> setStatus(status(status, pull.url()));
-            case IntakeStep.Done done -> {}
+            case IntakeStep.Last last -> {}
         }
         return Reply.DONE;
     }
 
-    private void act(IntakeStep.Action action) {
+    private Reply act(IntakeStep.Action action) {
+        ChangeContext context = seen.discussion.context();
+        Forge.PullRequest pull = seen.discussion.pull();
         switch (action) {
             case COMMENT_ON_ROOTS -> seen.edited.get().orElseThrow().roots().comment();
             case ANSWER_COMMANDS -> parts.commands().answer(seen.commands.get());
@@ -69,7 +81,22 @@ record IntakePerformer(PullRequestDependencies parts, IntakeObserver seen) {
                         .changes()
                         .forEach(parts.sources()::markReady);
             case REPEAT_STATUS -> setStatus(lastStatus(seen.subject.get()));
+            case DELETE_BRANCH ->
+                context.repository()
+                        .push(List.of(new RefMove(
+                                "refs/heads/" + pull.head(), Optional.of(pull.headCommit()), Optional.empty())));
+            case MERGE -> {
+                return seen.settings.get().merge();
+            }
+            case UPDATE_BRANCH -> {
+                return seen.subject.get().mayPush()
+                        ? parts.neutralCommits()
+                                .mergeBase(context, pull, pull.headCommit())
+                                .reply()
+                        : new Reply.Denied("the branch must be up to date");
+            }
         }
+        return Reply.DONE;
     }
 
     private static CommitStatus lastStatus(IntakeSubject subject) {

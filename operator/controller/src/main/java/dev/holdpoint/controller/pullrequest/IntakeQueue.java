@@ -1,12 +1,16 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.core.flow.pullrequest.IntakeFlow;
 import dev.holdpoint.core.flow.pullrequest.IntakeStep;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
@@ -29,6 +33,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +41,7 @@ import org.slf4j.LoggerFactory;
 final class IntakeQueue {
     private static final Logger LOG = LoggerFactory.getLogger(IntakeQueue.class);
     private static final Duration LIST_STACKS = Duration.ofSeconds(10);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
     private static final Duration RENEW = Duration.ofMinutes(5);
     private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(10);
 
@@ -65,6 +71,9 @@ final class IntakeQueue {
 
         /** The forge and the base branch, as of the last renewal. */
         volatile Optional<Supplier<Map<String, String>>> mergeQueue = Optional.empty();
+
+        /** Empty unless the settings are in the repository. */
+        volatile Optional<Repository> withSettings = Optional.empty();
     }
 
     /** Compared by identity, so that an update which arrives during an attempt is not lost. */
@@ -138,6 +147,8 @@ final class IntakeQueue {
                             .toList()
                     + stacks.stream()
                             .filter(stack -> stack.getSpec().observes()
+                                    || stack.getSpec().movedFrom != null
+                                    || !stack.getSpec().active()
                                     || (stack.getStatus() != null
                                             && !stack.getSpec().version.equals(stack.getStatus().inForce)))
                             .map(stack -> stack.getMetadata().getName()
@@ -146,7 +157,11 @@ final class IntakeQueue {
                     + stacks.stream()
                             .map(stack -> stack.getStatus() != null && stack.getStatus().inForce != null)
                             .toList()
-                    + " " + parts.lister().find(ChangeRepository.class, name).map(it -> it.getSpec().version);
+                    + " "
+                    + parts.lister()
+                            .find(ChangeRepository.class, name)
+                            .map(it -> it.getSpec().version
+                                    + (it.getSpec().settingsPath == null ? "" : "/" + versionsInForce()));
             if (!versions.equals(followed.versions)) {
                 followed.versions = versions;
                 followed.own.clear();
@@ -154,6 +169,14 @@ final class IntakeQueue {
                 followed.pending.put(ALL, new Attempt());
             }
         });
+    }
+
+    /** Rises with every edit of any settings, which can outdate a pull request that edits them too. */
+    private long versionsInForce() {
+        return Stream.of(ApproverRoster.class, ChangePolicy.class, DeletionGuard.class, InfrastructureStack.class)
+                .flatMap(kind -> parts.lister().list(kind).stream())
+                .mapToLong(it -> it.getStatus() == null || it.getStatus().inForce == null ? 0 : it.getStatus().inForce)
+                .sum();
     }
 
     private void work(String name, Followed followed) {
@@ -164,6 +187,9 @@ final class IntakeQueue {
                 ChangeContext context = context(followed);
                 Forge forge = forge(context);
                 String base = context.settings().repository().getSpec().baseBranch;
+                followed.withSettings = Optional.ofNullable(
+                                context.settings().repository().getSpec().settingsPath)
+                        .map(any -> context.repository());
                 followed.mergeQueue = Optional.of(() -> forge.mergeQueue(base));
                 Supplier<ForgePoller.Progress> progress =
                         () -> new ForgePoller.Progress(followed.versions, Set.copyOf(followed.pending.keySet()));
@@ -182,17 +208,29 @@ final class IntakeQueue {
             followed.nextQueuePoll = now.plus(LIST_STACKS);
             followed.mergeQueue.ifPresent(queue -> attempt(name, ALL, () -> examineQueue(followed, queue.get())));
         }
+        followed.withSettings.ifPresent(git -> attempt(name, ALL, () -> openRequested(followed, git)));
         for (long number : new TreeSet<>(followed.pending.keySet()).reversed()) {
             Attempt attempt = followed.pending.get(number);
             if (now.isBefore(attempt.due)) {
                 continue;
             }
-            if (attempt(name, number, () -> examine(followed, number))) {
+            AtomicBoolean done = new AtomicBoolean();
+            Duration longest =
+                    attempt(name, number, () -> done.set(examine(followed, number))) ? LONGEST_PAUSE : LONGEST_BACKOFF;
+            if (done.get()) {
                 followed.pending.remove(number, attempt);
             } else {
                 Duration backoff = Duration.ofSeconds(1L << Math.min(attempt.failures++, 10));
-                attempt.due = now.plus(backoff.compareTo(LONGEST_BACKOFF) < 0 ? backoff : LONGEST_BACKOFF);
+                attempt.due = now.plus(backoff.compareTo(longest) < 0 ? backoff : longest);
             }
+        }
+    }
+
+    private void openRequested(Followed followed, Repository git) {
+        if (!git.lastFetched().below(Repository.SETTINGS_REQUESTS).isEmpty()) {
+            ChangeContext context = context(followed);
+            SettingsPullRequest.openRequested(context, forge(context))
+                    .forEach(number -> followed.pending.put(number, new Attempt()));
         }
     }
 
@@ -213,9 +251,10 @@ final class IntakeQueue {
         });
     }
 
-    private void examine(Followed followed, long number) {
+    /** Returns false if it must be repeated. */
+    private boolean examine(Followed followed, long number) {
         if (followed.own.contains(number)) {
-            return;
+            return true;
         }
         ChangeContext context = context(followed);
         Forge forge = forge(context);
@@ -225,11 +264,12 @@ final class IntakeQueue {
                             || (followed.planning
                                     && FailedChanges.of(pull, parts.changes()).isPresent()))
                     .forEach(pull -> followed.pending.putIfAbsent(pull.number(), new Attempt()));
-        } else {
-            forge.get(number)
-                    .ifPresent(pull -> IntakePerformer.run(IntakeObserver.of(
-                            parts, new CommentCommands.Discussion(context, forge, pull), followed.planning)));
+            return true;
         }
+        return forge.get(number)
+                .map(pull -> IntakePerformer.run(IntakeObserver.of(
+                        parts, new CommentCommands.Discussion(context, forge, pull), followed.planning)))
+                .orElse(true);
     }
 
     private static boolean attempt(String repository, long number, Runnable work) {

@@ -1,27 +1,36 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.scan.MovedRoot;
 import dev.holdpoint.core.scan.RootFolders;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.review.scan.ConfigurationParser;
+import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.review.text.NewRootNotice;
+import dev.holdpoint.settings.RecordedStack;
 import dev.holdpoint.settings.TextEncoding;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the root modules and Terragrunt units that a pull request adds, and tells people how to add their stacks. */
+/** Finds the root modules and Terragrunt units that a pull request adds or removes, and tells people how to update the stacks. */
 final class NewRootModules {
     private static final String UNIT = "terragrunt.hcl";
     private static final Pattern CONFIGURATION =
@@ -35,6 +44,10 @@ final class NewRootModules {
     private final Repository repository;
     private final List<String> withoutStack = new ArrayList<>();
     private boolean hasNewStack;
+    private final boolean editsRetired;
+
+    /** By stack, the new folder of its root module; empty if that is deleted. */
+    private final SortedMap<String, Optional<String>> removed = new TreeMap<>();
 
     NewRootModules(
             IntakeSubject subject, String baseHead, SortedSet<String> edited, List<AffectedStacks.Affected> affected) {
@@ -64,6 +77,46 @@ final class NewRootModules {
             }
         });
         withoutStack.removeAll(called);
+        for (AffectedStacks.Affected stack : affected) {
+            StackSpec spec = stack.stack().spec();
+            List<String> roots = Stream.concat(
+                            Stream.of(Objects.requireNonNullElse(spec.path, "")),
+                            Stream.ofNullable(spec.movedFrom)
+                                    .filter(any -> StackScope.isMoving(spec, path -> repository.tree(baseHead, path))))
+                    .toList();
+            roots.stream()
+                    .filter(root ->
+                            edited.stream().anyMatch(path -> folder(path).equals(root)) && hasRoot(baseHead, root))
+                    .findFirst()
+                    .filter(any -> roots.stream().noneMatch(root -> hasRoot(subject.source(), root)))
+                    .ifPresent(root -> removed.put(stack.stack().name(), successor(baseHead, root)));
+        }
+        editsRetired = RecordedStack.besides("", subject.context().history().proven()).stream()
+                .map(RecordedStack::spec)
+                .anyMatch(it -> !it.active()
+                        && edited.stream().anyMatch(path -> folder(path).equals(it.path)));
+    }
+
+    private boolean hasRoot(String commit, String folder) {
+        return MovedRoot.hasRoot(repository.tree(commit, folder), folder);
+    }
+
+    /** The new root module that has most of this folder's files. */
+    private Optional<String> successor(String baseHead, String root) {
+        List<String> targets = repository
+                .renames(repository.mergeBase(baseHead, subject.source()).orElse(baseHead), subject.source())
+                .entrySet()
+                .stream()
+                .filter(it -> folder(it.getKey()).equals(root))
+                .map(it -> folder(it.getValue()))
+                .toList();
+        return withoutStack.stream()
+                .filter(targets::contains)
+                .max(Comparator.comparingInt(it -> Collections.frequency(targets, it)));
+    }
+
+    boolean removesRoot() {
+        return !removed.isEmpty();
     }
 
     /**
@@ -122,15 +175,17 @@ final class NewRootModules {
 
     /** Writes the comment, and replaces it once the stacks exist. */
     void comment() {
-        if (needStacks()) {
+        if (removesRoot()) {
+            subject.notice(NewRootNotice.removed(removed));
+        } else if (needStacks()) {
             subject.notice(NewRootNotice.needsStack(
-                    withoutStack, subject.context().settings().repository().getSpec().url, subject.source()));
-        } else if (hasNewStack
+                    withoutStack, subject.context().settings().repository().getSpec(), subject.source()));
+        } else if ((hasNewStack || editsRetired)
                 && subject.discussion()
                         .forge()
                         .comment(subject.pull().number(), Optional.empty(), NewRootNotice.MARKER)
                         .isPresent()) {
-            subject.notice(NewRootNotice.ADDED);
+            subject.notice(hasNewStack ? NewRootNotice.ADDED : NewRootNotice.RESOLVED);
         }
     }
 }

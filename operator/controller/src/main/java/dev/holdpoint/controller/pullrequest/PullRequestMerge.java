@@ -53,7 +53,7 @@ public final class PullRequestMerge {
                         parts.neutralCommits()
                                 .mergeBase(context, seen.pull(), seen.head.orElseThrow())
                                 .reply();
-                    case MERGE -> askForge(context, seen.forge(), seen.pull(), seen.merge);
+                    case MERGE -> askForge(context, seen.forge(), seen.pull(), body(context, seen.pull(), seen.merge));
                     case PUSH ->
                         Pushes.move(
                                 context,
@@ -119,14 +119,10 @@ public final class PullRequestMerge {
         return Pushes.move(context, Repository.APPLIED, head, commit);
     }
 
-    private static Reply askForge(ChangeContext context, Forge forge, Forge.PullRequest pull, CommitDraft merge) {
+    static Reply askForge(ChangeContext context, Forge forge, Forge.PullRequest pull, String body) {
         String head = pull.headCommit();
         return switch (forge.merge(
-                pull,
-                head,
-                pull.title(),
-                body(context, pull, merge),
-                context.pullRequestCommits().rebasesLikeMerge(head))) {
+                pull, head, pull.title(), body, context.pullRequestCommits().rebasesLikeMerge(head))) {
             case Forge.MergeResult.Merged merged -> Reply.DONE;
             case Forge.MergeResult.HeadMoved moved -> Reply.MOVED;
             case Forge.MergeResult.NotYet(var why) -> new Reply.NotYet(why);

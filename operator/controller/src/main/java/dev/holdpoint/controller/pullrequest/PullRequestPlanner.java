@@ -1,28 +1,28 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.core.approval.ForgeAccount;
-import java.util.Collections;
-import dev.holdpoint.core.approval.Roster;
-import dev.holdpoint.reconcile.edits.PullRequestAuthors;
-import dev.holdpoint.core.flow.pullrequest.PlanPermission;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.ParentChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.controller.pullrequest.AffectedStacks.Affected;
+import dev.holdpoint.core.approval.ForgeAccount;
+import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
+import dev.holdpoint.core.flow.pullrequest.PlanPermission;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
 import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ParentChanges;
+import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.review.text.GroupText;
 import dev.holdpoint.review.text.PullRequestNotices;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,14 +65,37 @@ record PullRequestPlanner(
 
     /** A split change has only the edits of its requester, whom each stack must list. */
     private PlanPermission permission(Affected stack) {
-        if (subject.split()) { return PlanPermission.NOT_NEEDED; }
- CommentCommands.Discussion discussion = subject.discussion();
- Roster roster = subject.context().settings().roster();
- List<ForgeAccount> authors = Stream.concat(pushers.get().stream(), Stream.of(subject.pull().author()).filter(any -> !subject.pull().own())).map(discussion::account).toList();
- Set<String> involved = roster.isSolo() ? Set.of() : authors.stream().flatMap(it -> roster.behind(it).stream()).collect(Collectors.toSet());
- return PlanPermission.of(!subject.pull().head().isEmpty() && authors.stream().allMatch(it -> PullRequestAuthors.isTrusted(roster, stack.stack().spec(), it)), subject.pull().own(),
-  commands.stream().filter(it -> discussion.isApprover(it.author(), stack.stack().name()))
-  .flatMap(it -> it.request() instanceof CommentCommand.Plan plan ? Stream.of(new PlanPermission.Request(it.author(), plan.commit().equals(Optional.of(subject.source())), !Collections.disjoint(involved, roster.behind(discussion.account(it.author()))))) : Stream.empty()).toList());
+        if (subject.split()) {
+            return PlanPermission.NOT_NEEDED;
+        }
+        CommentCommands.Discussion discussion = subject.discussion();
+        Roster roster = subject.context().settings().roster();
+        List<ForgeAccount> authors = Stream.concat(
+                        pushers.get().stream(),
+                        Stream.of(subject.pull().author())
+                                .filter(any -> !subject.pull().own()))
+                .map(discussion::account)
+                .toList();
+        Set<String> involved = roster.isSolo()
+                ? Set.of()
+                : authors.stream().flatMap(it -> roster.behind(it).stream()).collect(Collectors.toSet());
+        return PlanPermission.of(
+                !subject.pull().head().isEmpty()
+                        && authors.stream()
+                                .allMatch(it -> PullRequestAuthors.isTrusted(
+                                        roster, stack.stack().spec(), it)),
+                subject.pull().own(),
+                commands.stream()
+                        .filter(it ->
+                                discussion.isApprover(it.author(), stack.stack().name()))
+                        .flatMap(it -> it.request() instanceof CommentCommand.Plan plan
+                                ? Stream.of(new PlanPermission.Request(
+                                        it.author(),
+                                        plan.commit().equals(Optional.of(subject.source())),
+                                        !Collections.disjoint(
+                                                involved, roster.behind(discussion.account(it.author())))))
+                                : Stream.empty())
+                        .toList());
     }
 
     void plan(Optional<CommentCommand.Plan> command) {

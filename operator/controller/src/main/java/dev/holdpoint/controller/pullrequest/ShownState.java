@@ -36,10 +36,11 @@ final class ShownState {
         boolean running = status != null
                 && RUNNING.contains(status.phase)
                 && status.pullRequest != null
-                && !ParentChanges.isSplit(change)
-                && !ChangeGroup.isMember(change);
+                && !ParentChanges.isSplit(change);
         return running
-                ? Sha256.of(describe(change, json).getBytes(StandardCharsets.UTF_8))
+                ? Sha256.of((describe(change, json)
+                                        + (ChangeGroup.isMember(change) ? status.message + status.nextActor : ""))
+                                .getBytes(StandardCharsets.UTF_8))
                         .hex()
                 : change.getMetadata().getResourceVersion();
     }
@@ -51,6 +52,10 @@ final class ShownState {
         status.nextActor = null;
         status.conditions = null;
         status.timings = null;
+        // The results of an update need no further one.
+        status.pullRequest.comment = null;
+        status.pullRequest.reviewersRound = null;
+        status.pullRequest.feedback = null;
         return change.getMetadata().getGeneration()
                 + json.asJson(status)
                 + new PullRequestText(change).comment("", Optional.empty(), "", "", COMMENT_LIMIT);

@@ -1,26 +1,23 @@
 package dev.holdpoint.controller.pullrequest;
 
-import java.util.Map;
-import dev.holdpoint.core.flow.pullrequest.PlanGroup;
-import java.util.HashMap;
-import java.util.stream.Stream;
-import java.util.function.BiFunction;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.controller.pullrequest.AffectedStacks.Affected;
-import dev.holdpoint.core.approval.CombinedStatement;
+import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.text.GroupText;
 import dev.holdpoint.review.text.PullRequestNotices;
 import dev.holdpoint.settings.RecordedStack;
+import java.util.HashMap;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The stacks for which a pull request gets its next changes.
@@ -36,21 +33,44 @@ record StackSelection(List<Affected> stacks, List<String> group, int followUp) {
      * @param last the pull request's newest changes
      * @param installed finds a signed stack by its name
      */
-    static Optional<StackSelection> of(List<Affected> affected, Optional<ChangeGroup> last, Function<String, Optional<RecordedStack>> installed,
-            Predicate<StackSpec> takesPart, BiFunction<List<PlanGroup.Candidate>, PlanGroup.Left, Optional<PlanGroup>> decision) {
+    static Optional<StackSelection> of(
+            List<Affected> affected,
+            Optional<ChangeGroup> last,
+            Function<String, Optional<RecordedStack>> installed,
+            Predicate<StackSpec> takesPart,
+            BiFunction<List<PlanGroup.Candidate>, PlanGroup.Left, Optional<PlanGroup>> decision) {
         int followUp = last.map(StackSelection::followUp).orElse(0);
-        List<Affected> left = followUp == 0 ? List.of() : last.orElseThrow().unappliedStacks().stream().flatMap(name -> installed.apply(name).stream()).map(Affected::new).toList();
+        List<Affected> left = followUp == 0
+                ? List.of()
+                : last.orElseThrow().unappliedStacks().stream()
+                        .flatMap(name -> installed.apply(name).stream())
+                        .map(Affected::new)
+                        .toList();
         Map<String, Affected> byName = new HashMap<>();
-        Stream.concat(left.stream(), affected.stream()).forEach(it -> byName.put(it.stack().name(), it));
-        return decision.apply(candidates(affected, takesPart), new PlanGroup.Left(candidates(left, takesPart), followUp)).map(group -> {
-            List<Affected> stacks = group.stacks().stream().map(byName::get).toList();
-            Set<String> used = stacks.stream().flatMap(it -> it.inputs().stream()).collect(Collectors.toSet());
-            return new StackSelection(stacks.stream().map(it -> withoutOthers(it, used)).toList(), group.together() ? group.stacks() : List.of(), group.followUp());
-        });
+        Stream.concat(left.stream(), affected.stream())
+                .forEach(it -> byName.put(it.stack().name(), it));
+        return decision.apply(
+                        candidates(affected, takesPart), new PlanGroup.Left(candidates(left, takesPart), followUp))
+                .map(group -> {
+                    List<Affected> stacks =
+                            group.stacks().stream().map(byName::get).toList();
+                    Set<String> used =
+                            stacks.stream().flatMap(it -> it.inputs().stream()).collect(Collectors.toSet());
+                    return new StackSelection(
+                            stacks.stream().map(it -> withoutOthers(it, used)).toList(),
+                            group.together() ? group.stacks() : List.of(),
+                            group.followUp());
+                });
     }
 
     private static List<PlanGroup.Candidate> candidates(List<Affected> stacks, Predicate<StackSpec> takesPart) {
-        return stacks.stream().map(it -> new PlanGroup.Candidate(it.stack().name(), takesPart.test(it.stack().spec()), it.stack().spec().observes(), it.editable())).toList();
+        return stacks.stream()
+                .map(it -> new PlanGroup.Candidate(
+                        it.stack().name(),
+                        takesPart.test(it.stack().spec()),
+                        it.stack().spec().observes(),
+                        it.editable()))
+                .toList();
     }
 
     private static int followUp(ChangeGroup last) {

@@ -121,4 +121,9 @@ public final class SignaturePolicy {
         all.addAll(signers.refused());
         return new Standing.NotInForce(List.copyOf(all));
     }
+
+    /** The settings signers who have signed this text. */
+    public static Set<String> signers(SettingsDocument document, Roster inForce) {
+        return Signers.of(document, inForce).among(inForce.content().settingsSigners());
+    }
 }

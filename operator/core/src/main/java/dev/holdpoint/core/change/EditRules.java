@@ -92,7 +92,12 @@ public final class EditRules {
         String last = path.segments().getLast().toLowerCase(Locale.ROOT);
         if (first.equals(".holdpoint")) {
             findings.add(new EditFinding(
-                    "edit-reserved", shown, "the folder .holdpoint belongs to the operator.", "Leave it alone."));
+                    "edit-reserved",
+                    shown,
+                    "the folder .holdpoint belongs to the operator.",
+                    RepoPath.isSettings(raw)
+                            ? "Edit settings in an ordinary pull request of their own."
+                            : "Leave it alone."));
         } else if (isGitFile(path) && !CI_FOLDERS.contains(first) && !isCiFile(last)) {
             findings.add(new EditFinding(
                     "edit-git-files",

@@ -10,6 +10,9 @@ import java.util.Locale;
  * CVE-2014-9390 and CVE-2019-1352 are the source of the list).
  */
 public record RepoPath(String text) implements Comparable<RepoPath> {
+    /** The usual folder of the settings in a repository. */
+    public static final String SETTINGS = ".holdpoint/settings";
+
     private static final int MAX_LENGTH = 512;
     private static final int MAX_SEGMENT = 255;
 
@@ -100,5 +103,10 @@ public record RepoPath(String text) implements Comparable<RepoPath> {
     @Override
     public String toString() {
         return text;
+    }
+
+    /** Whether a path is in a folder that a ChangeRepository can name for its settings. No stack reads or edits it. */
+    public static boolean isSettings(String path) {
+        return path.startsWith(SETTINGS);
     }
 }

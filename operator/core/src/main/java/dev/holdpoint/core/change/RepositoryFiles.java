@@ -87,7 +87,7 @@ public final class RepositoryFiles {
     /** The file at a path without links, or all entries below it. */
     public List<TreeEntry> at(String real) {
         return listing(real).stream()
-                .filter(entry -> RepoPath.isWithin(entry.rawPath(), real))
+                .filter(entry -> RepoPath.isWithin(entry.rawPath(), real) && !RepoPath.isSettings(entry.rawPath()))
                 .toList();
     }
 

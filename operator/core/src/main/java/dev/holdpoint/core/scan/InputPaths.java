@@ -22,10 +22,11 @@ public final class InputPaths {
 
     /** Whether a file at this path is an input, or would be one. A link that replaces a parent folder of an input counts too. */
     public boolean contains(String path) {
-        return reads.stream()
-                .anyMatch(read -> RepoPath.isWithin(read.path(), path)
-                        || (RepoPath.isWithin(path, read.path())
-                                && read.selects().test(path)));
+        return !RepoPath.isSettings(path)
+                && reads.stream()
+                        .anyMatch(read -> RepoPath.isWithin(read.path(), path)
+                                || (RepoPath.isWithin(path, read.path())
+                                        && read.selects().test(path)));
     }
 
     /** Whether a path is at, above or below anything that was read, even if no file there would be selected. */

@@ -74,6 +74,7 @@ record PullRequestFacts(Map<String, String> facts) {
         Origin origin = switch (text("origin").orElse("author")) {
             case "author" -> new Origin.Author();
             case "change" -> new Origin.Change();
+            case "settings" -> new Origin.SettingsDraft();
             case "retry" -> new Origin.Retry();
             case "split" -> new Origin.Split(new LazyFact<>(() -> !is("cancelled")));
             case "operator" ->
@@ -107,6 +108,10 @@ record PullRequestFacts(Map<String, String> facts) {
                         lazyText("forbidden"));
             case "unreadable" -> new Edits.Unreadable("unrelated");
             case "other" -> new Edits.OtherStack("dns");
+            case "settings" ->
+                new Edits.Settings(
+                        value("effect", Edits.Settings.Effect.AT_ONCE), is("signed"), is("fork"), lazy("outdated"));
+            case "removed" -> new Edits.RemovedRoot();
             case "root" -> new Edits.NewRoot();
             case "none" -> new Edits.NoStack(is("history"), is("review"));
             default -> throw new IllegalArgumentException("edits in " + facts);

@@ -35,7 +35,7 @@ class PullRequestTranscriptTest {
         return play(
                 "intake.txt",
                 IntakeStep.class,
-                IntakeStep.Done.class,
+                IntakeStep.Last.class,
                 (facts, steps) -> IntakeFlow.decide(facts.intake(), steps));
     }
 

@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.branch;
 
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
@@ -17,6 +18,7 @@ import dev.holdpoint.reconcile.edits.OtherStacks;
 import dev.holdpoint.reconcile.edits.RequesterChecks;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.review.scan.StackScope;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -105,6 +107,16 @@ final class ChangeChecks {
         List<Objection> findings = new ArrayList<>(others.objections(context, diff, context.baseHead()));
         UnappliedCommits unapplied = baselines.unapplied(context, diff.base());
         findings.addAll(Baselines.objections(context, unapplied));
+        StackSpec stack = context.settings().stack().getSpec();
+        if (StackScope.isMoving(stack, path -> context.repository().tree(diff.commit(), path))
+                && !StackScope.isMoving(stack, path -> context.repository().tree(diff.base(), path))) {
+            // The stack would read its former folder again, which may be another stack's by now.
+            findings.add(new Objection(
+                    "source-missing",
+                    context.stackPath(),
+                    "the change removes the stack's root module.",
+                    "Move or retire the stack first."));
+        }
         findings.addAll(
                 switch (diff.after().tree()) {
                     case Tree.Reading.Refused refused -> objections(refused.findings());

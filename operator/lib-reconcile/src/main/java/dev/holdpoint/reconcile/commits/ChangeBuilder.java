@@ -126,7 +126,7 @@ public final class ChangeBuilder {
 
     /** The target with the local modules that these edits may touch. */
     private BaseBranch withModules(BaseBranch target, Map<String, FileWrite> writes) {
-        return StackScope.followsCalls(stack)
+        return StackScope.followsCalls(stack) || stack.movedFrom != null
                 ? new BaseBranch(
                         target.branch(),
                         target.base(),

@@ -29,7 +29,7 @@ public record PullRequestCommits(Repository repository, String base) {
     private static final int MAX_AUTHORS = 1000;
 
     public static boolean isPreviewFile(String path) {
-        return RepoPath.isWithin(path, ".holdpoint");
+        return RepoPath.isWithin(path, ".holdpoint") && !RepoPath.isSettings(path);
     }
 
     /** The newest commit at or below the head that is not neutral. */

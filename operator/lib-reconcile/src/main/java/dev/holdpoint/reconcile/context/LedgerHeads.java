@@ -5,6 +5,7 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateStore;
 import java.util.List;
@@ -45,7 +46,13 @@ public final class LedgerHeads {
      * @throws Stalled if one is missing, or as {@link LedgerReader#read} does
      */
     public static History read(LedgerReader ledger, Map<String, Sha256> seen) {
-        History history = ledger.read(Optional.empty());
+        return read(ledger, seen, Optional.empty());
+    }
+
+    /** The same, starting from the refs of a poll if there are any. */
+    public static History read(LedgerReader ledger, Map<String, Sha256> seen, Optional<Refs> polled) {
+        History history =
+                polled.map(refs -> ledger.read(refs, Optional.empty())).orElseGet(() -> ledger.read(Optional.empty()));
         for (Map.Entry<String, Sha256> one : seen.entrySet()) {
             if (!history.contains(one.getValue())) {
                 history = read(ledger, one.getKey(), one.getValue());

@@ -34,7 +34,7 @@ public final class OtherStacks {
 
     /** Those of the edited files that a stack uses at a commit. */
     public List<String> usedBy(ChangeContext context, RecordedStack stack, String commit, Collection<String> edited) {
-        if (edited.isEmpty()) {
+        if (edited.isEmpty() || !stack.spec().active()) {
             return List.of();
         }
         return edited.stream().filter(paths(context, stack, commit)::contains).toList();
@@ -66,7 +66,7 @@ public final class OtherStacks {
         for (RecordedStack other :
                 RecordedStack.besides(context.stack(), context.history().proven())) {
             List<Objection> found = objections(context, diff, baseHead, other);
-            if (!found.isEmpty() && isInstalled(other)) {
+            if (!found.isEmpty() && other.spec().active() && isInstalled(other)) {
                 all.addAll(found);
             }
         }

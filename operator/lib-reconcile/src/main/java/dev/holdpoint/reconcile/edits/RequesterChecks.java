@@ -37,6 +37,13 @@ public final class RequesterChecks {
                     spec.askedBy() + " may not ask for changes of the stack " + context.stack() + ".",
                     "Ask the platform team to list it in the InfrastructureStack."));
         }
+        if (!context.settings().stack().getSpec().active()) {
+            findings.add(new Objection(
+                    "requester-not-allowed",
+                    "",
+                    "the stack " + context.stack() + " is retired, and plans nothing.",
+                    "Name another stack, or have the settings signers remove its field `retired`."));
+        }
         // The CLI finds a pull request's changes in Git by these names.
         if (context.change().getMetadata().getName().matches("pr-[0-9]+-[0-9]+-.*")
                 && !(ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest)) {

@@ -51,7 +51,10 @@ public record UnappliedCommits(Optional<String> applied, List<Commit> commits, S
 
     /** Whether a stack opted in to changes for unapplied commits. While it observes, the team's pipeline applies them. */
     public static boolean areTracked(StackSpec stack) {
-        return !stack.observes() && stack.triggers != null && stack.triggers.contains(StackTrigger.BaseBranch);
+        return stack.active()
+                && !stack.observes()
+                && stack.triggers != null
+                && stack.triggers.contains(StackTrigger.BaseBranch);
     }
 
     public boolean isEmpty() {

@@ -163,6 +163,10 @@ public final class ForgePoller implements Runnable {
 
     @Override
     public void run() {
+        // A webhook also starts the poll of Git, after which this runs again.
+        if (requested.isFresh()) {
+            return;
+        }
         polling.lock();
         try {
             watched.removeLapsed();

@@ -15,8 +15,15 @@ final class RequestedPolls {
     private final AtomicBoolean requested = new AtomicBoolean();
     private final Lock running = new ReentrantLock();
 
+    private volatile boolean fresh;
+
     RequestedPolls(Runnable poll) {
         this.poll = poll;
+    }
+
+    /** Whether a requested poll has ended within the last second. */
+    boolean isFresh() {
+        return fresh;
     }
 
     void request() {
@@ -30,12 +37,14 @@ final class RequestedPolls {
         try {
             requested.set(false);
             poll.run();
+            fresh = true;
             Thread.sleep(Duration.ofSeconds(1));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             LOG.error("forge poll bug", e);
         } finally {
+            fresh = false;
             running.unlock();
         }
     }

@@ -184,6 +184,18 @@ public final class RoundDerivation {
         if (!sources.settings().observes() && !sources.change().getSpec().stillDraft()) {
             files.put(folder + "APPROVE.txt", template.render());
         }
+        if (sources.settings().repository().getSpec().settingsPath != null
+                && !derived.lifts().isEmpty()) {
+            files.put(
+                    folder + NeededLifts.FILE,
+                    new NeededLifts.Published(
+                                    sources.settings().stack().getMetadata().getName(),
+                                    ChangeOrigin.of(sources.change())
+                                            .requested()
+                                            .planAgain(),
+                                    NeededLifts.of(derived))
+                            .json());
+        }
         return new Preview(derived, template, files);
     }
 

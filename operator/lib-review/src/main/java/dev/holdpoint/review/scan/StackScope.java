@@ -6,6 +6,7 @@ import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.scan.MovedRoot;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -28,6 +29,12 @@ public final class StackScope {
                 Objects.requireNonNullElse(stack.path, ""), Objects.requireNonNullElse(stack.sharedPaths, List.of()));
     }
 
+    /** Whether the stack has moved, and these files still lack its new folder. */
+    public static boolean isMoving(StackSpec stack, Function<String, List<TreeEntry>> files) {
+        String path = signed(stack).stackPath();
+        return stack.movedFrom != null && !MovedRoot.hasRoot(files.apply(path), path);
+    }
+
     public static boolean followsCalls(StackSpec stack) {
         return stack.capabilities != null && stack.capabilities.localModules == LocalModules.Called;
     }
@@ -42,7 +49,13 @@ public final class StackScope {
             Collection<String> edited,
             Function<String, List<TreeEntry>> before,
             Function<String, List<TreeEntry>> after) {
-        EditScope signed = signed(stack);
+        EditScope own = signed(stack);
+        EditScope signed = isMoving(stack, before)
+                ? new EditScope(
+                        own.stackPath(),
+                        Stream.concat(own.sharedPaths().stream(), Stream.of(stack.movedFrom))
+                                .toList())
+                : own;
         List<RepoPath> outside = edited.stream()
                 .filter(path -> RepoPath.problem(path).isEmpty())
                 .map(RepoPath::new)

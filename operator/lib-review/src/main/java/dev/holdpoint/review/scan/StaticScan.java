@@ -15,6 +15,7 @@ import dev.holdpoint.core.scan.ConfigurationScan;
 import dev.holdpoint.core.scan.EditedBlocks;
 import dev.holdpoint.core.scan.Loading;
 import dev.holdpoint.core.scan.ModulePackage;
+import dev.holdpoint.core.scan.MovedRoot;
 import dev.holdpoint.core.scan.NewReads;
 import dev.holdpoint.core.scan.OutsideUnitSource;
 import dev.holdpoint.core.scan.ProviderRequirement;
@@ -126,6 +127,13 @@ public final class StaticScan {
      * @param repository lists a path, as {@code Repository.tree} does
      */
     public static StackInputs inputs(Function<String, List<TreeEntry>> repository, StackSpec stack) {
+        return stack.movedFrom == null
+                ? inPlace(repository, stack)
+                : new MovedRoot(stack.movedFrom, Objects.requireNonNullElse(stack.path, ""))
+                        .read(repository, files -> inPlace(files, stack));
+    }
+
+    private static StackInputs inPlace(Function<String, List<TreeEntry>> repository, StackSpec stack) {
         return stack.terragrunt == null
                 ? StackInputs.read(repository, loading(stack))
                 : TerragruntTree.read(repository, loading(stack), TerragruntStacks.settings(stack));

@@ -36,29 +36,36 @@ public final class CommandFlow {
         return stacks.grouped() && command.scoped() ? Optional.of(CommandProblem.SEVERAL_STACKS) : Optional.empty();
     }
 
+    /**
+     * A commit that waits for permission, as one commenter meets it.
+     *
+     * @param byComment false if only a signed tag can allow it
+     */
+    public record Awaited(boolean named, boolean byComment, boolean eligible) {}
 
-/**
- * A commit that waits for permission, as one commenter meets it.
- *
- * @param byComment false if only a signed tag can allow it
- */
-public record Awaited(boolean named, boolean byComment, boolean eligible) {}
+    /** Why {@code allow} is rejected; empty if it is carried out. */
+    public static Optional<CommandProblem> allow(Optional<Awaited> commit) {
+        if (commit.isEmpty()) {
+            return Optional.of(CommandProblem.NOTHING_TO_ALLOW);
+        }
+        if (!commit.get().named()) {
+            return Optional.of(CommandProblem.OTHER_COMMIT);
+        }
+        if (!commit.get().byComment()) {
+            return Optional.of(CommandProblem.TAG_ONLY);
+        }
+        return commit.get().eligible() ? Optional.empty() : Optional.of(CommandProblem.NOT_ELIGIBLE);
+    }
 
-/** Why {@code allow} is rejected; empty if it is carried out. */
-public static Optional<CommandProblem> allow(Optional<Awaited> commit) {
- if (commit.isEmpty()) { return Optional.of(CommandProblem.NOTHING_TO_ALLOW); }
- if (!commit.get().named()) { return Optional.of(CommandProblem.OTHER_COMMIT); }
- if (!commit.get().byComment()) { return Optional.of(CommandProblem.TAG_ONLY); }
- return commit.get().eligible() ? Optional.empty() : Optional.of(CommandProblem.NOT_ELIGIBLE);
-}
-
-/**
- * Why {@code stop} is rejected.
- *
- * @param foreign how many of the applies are on stacks that the commenter may not approve
- */
-public static Optional<CommandProblem> stop(int applies, int foreign) {
- if (applies == 0) { return Optional.of(CommandProblem.NOTHING_TO_STOP); }
- return foreign < applies ? Optional.empty() : Optional.of(CommandProblem.MAY_NOT_STOP);
-}
+    /**
+     * Why {@code stop} is rejected.
+     *
+     * @param foreign how many of the applies are on stacks that the commenter may not approve
+     */
+    public static Optional<CommandProblem> stop(int applies, int foreign) {
+        if (applies == 0) {
+            return Optional.of(CommandProblem.NOTHING_TO_STOP);
+        }
+        return foreign < applies ? Optional.empty() : Optional.of(CommandProblem.MAY_NOT_STOP);
+    }
 }

@@ -30,7 +30,11 @@ public final class IntakeFlow {
     /** Decides the one next step. */
     public static IntakeStep decide(IntakeSnapshot seen, Replies<IntakeStep> steps) {
         if (seen.state() != PullState.OPEN) {
-            return DONE;
+            return steps.takeIf(
+                            seen.origin() instanceof Origin.SettingsDraft
+                                    && !seen.state().isOpen(),
+                            Action.DELETE_BRANCH)
+                    .end(DONE);
         }
         IntakeFlow flow = new IntakeFlow(seen, steps);
         return switch (seen.origin()) {
@@ -38,6 +42,7 @@ public final class IntakeFlow {
             case Origin.Unplanned unplanned -> flow.unplanned(unplanned);
             case Origin.Split split -> flow.split(split);
             case Origin.Author author -> flow.examine();
+            case Origin.SettingsDraft draft -> flow.examine();
             case Origin.Retry retry -> flow.examine();
         };
     }
@@ -78,6 +83,9 @@ public final class IntakeFlow {
             case Edits.Stacks stacks -> unlessApplying(() -> plan(stacks));
             case Edits.OtherStack(var name) ->
                 nothingToPlan(Status.PENDING, "Edits the stack " + name + ", which does not plan pull requests");
+            case Edits.Settings settings -> withoutPlan(new SettingsFlow(seen, settings, steps)::decide);
+            case Edits.RemovedRoot root ->
+                nothingToPlan(Status.PENDING, "Renames or deletes a stack's root module; see Holdpoint's comment");
             case Edits.NewRoot root ->
                 nothingToPlan(Status.PENDING, "Adds a root module that has no stack; see Holdpoint's comment");
             case Edits.NoStack none
@@ -101,10 +109,14 @@ public final class IntakeFlow {
     }
 
     private IntakeStep nothingToPlan(Status status, String description) {
+        return withoutPlan(() -> status(status, description));
+    }
+
+    private IntakeStep withoutPlan(Supplier<IntakeStep> next) {
         return unlessApplying(
                 () -> steps.takeIf(seen.command().get().isPresent(), new RejectPlan(CommandProblem.NO_STACK))
                         .take(new Withdraw(Cause.NO_EDITS))
-                        .end(status(status, description)));
+                        .then(next));
     }
 
     private IntakeStep plan(Edits.Stacks stacks) {

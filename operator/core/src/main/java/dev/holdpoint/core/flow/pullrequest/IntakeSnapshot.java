@@ -25,6 +25,9 @@ public record IntakeSnapshot(
         /** Holdpoint, for a change that shows itself there. */
         record Change() implements Origin {}
 
+        /** Holdpoint, for settings that a command has drafted. */
+        record SettingsDraft() implements Origin {}
+
         /** Holdpoint, for a change whose apply failed or was partial. */
         record Retry() implements Origin {}
 
@@ -75,6 +78,28 @@ public record IntakeSnapshot(
 
         /** A stack that does not plan pull requests. */
         record OtherStack(String name) implements Edits {}
+
+        /**
+         * Files of the settings folder.
+         *
+         * @param signed whether no signature is missing
+         * @param fork whether the branch is in another repository
+         * @param outdated whether the base branch must first be merged into it
+         */
+        record Settings(Effect effect, boolean signed, boolean fork, LazyFact<Boolean> outdated) implements Edits {
+            /** The effect of a merge on the settings in force. */
+            public enum Effect {
+                INVALID,
+                NONE,
+                /** None: it adds the versions in force that the folder lacks. */
+                CATCH_UP,
+                AT_ONCE,
+                AFTER_A_DAY
+            }
+        }
+
+        /** The root module of a stack is renamed or deleted. */
+        record RemovedRoot() implements Edits {}
 
         /** A new root module that needs a stack. */
         record NewRoot() implements Edits {}

@@ -4,9 +4,12 @@ package dev.holdpoint.core.flow.pullrequest;
 public sealed interface IntakeStep {
     /** The steps without arguments. */
     enum Action implements IntakeStep {
-        /** Say how to add stacks for new root modules, if there are any. */
+        /** Say how to add, move or retire stacks, if root modules are added or removed. */
         COMMENT_ON_ROOTS,
         ANSWER_COMMANDS,
+        UPDATE_BRANCH,
+        MERGE,
+        DELETE_BRANCH,
         /** Create the changes of a group that an interruption left out. */
         COMPLETE_GROUP,
         /** Hand the drafts among the newest changes to reviewers. */
@@ -34,7 +37,20 @@ public sealed interface IntakeStep {
     record SetStatus(Status status, String description) implements IntakeStep {}
 
     /** Wait for the next update of the pull request, or the end of one of its changes. */
-    record Done() implements IntakeStep {}
+    record Done() implements Last {}
+
+    /** Examine it again soon, because a forge reports no update when a check ends. */
+    record Again() implements Last {}
+
+    /** Ends an examination. */
+    sealed interface Last extends IntakeStep {}
+
+    /**
+     * Say what the settings change, and who merges them.
+     *
+     * @param obstacle why the forge has refused the merge; may be empty
+     */
+    record ShowSettings(boolean automatic, String obstacle) implements IntakeStep {}
 
     /** The state of a commit status. */
     enum Status {

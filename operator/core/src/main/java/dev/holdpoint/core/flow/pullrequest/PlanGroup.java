@@ -1,10 +1,11 @@
 package dev.holdpoint.core.flow.pullrequest;
 
 import dev.holdpoint.core.approval.CombinedStatement;
-import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
 /**
  * The stacks for which a pull request gets its next changes.
  *
@@ -33,16 +34,25 @@ public record PlanGroup(List<String> stacks, boolean together, int followUp) {
     public static Optional<PlanGroup> of(List<Candidate> affected, Left left, boolean retry, BooleanSupplier mayPush) {
         return together(affected, left, false)
                 .filter(group -> mayPush.getAsBoolean())
-                .or(() -> affected.stream().allMatch(Candidate::observes) ? together(affected, left, true) : Optional.empty())
+                .or(() -> affected.stream().allMatch(Candidate::observes)
+                        ? together(affected, left, true)
+                        : Optional.empty())
                 .filter(group -> !retry)
-                .or(() -> affected.stream().findFirst().filter(Candidate::takesPart).map(it -> new PlanGroup(List.of(it.name()), false, 0)));
+                .or(() -> affected.stream()
+                        .findFirst()
+                        .filter(Candidate::takesPart)
+                        .map(it -> new PlanGroup(List.of(it.name()), false, 0)));
     }
 
     /** Empty for one stack with nothing left over, and for more stacks than one approval can cover. */
     public static Optional<PlanGroup> together(List<Candidate> affected, Left left, boolean observing) {
-        List<String> names = Stream.concat(left.stacks().stream(), affected.stream().filter(Candidate::editable))
+        List<String> names = Stream.concat(
+                        left.stacks().stream(), affected.stream().filter(Candidate::editable))
                 .filter(it -> it.takesPart() && it.observes() == observing)
-                .map(Candidate::name).distinct().sorted().toList();
+                .map(Candidate::name)
+                .distinct()
+                .sorted()
+                .toList();
         boolean follows = left.stacks().stream().map(Candidate::name).anyMatch(names::contains);
         return (names.size() < 2 && !follows) || names.size() > CombinedStatement.MAX_SECTIONS
                 ? Optional.empty()

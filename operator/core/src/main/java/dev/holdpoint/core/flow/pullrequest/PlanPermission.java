@@ -1,7 +1,8 @@
 package dev.holdpoint.core.flow.pullrequest;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+
 /**
  * Whether a commit of a pull request may be planned. A plan runs the commit's code, so a fork, or an author or pusher who is not on
  * the roster, needs an approver's permission for that exact commit.
@@ -28,7 +29,10 @@ public record PlanPermission(boolean granted, Optional<Long> allowedBy) {
         if (trusted && !retry) {
             return NOT_NEEDED;
         }
-        Optional<Long> approver = requests.stream().filter(it -> trusted || (it.namesCommit() && !it.involved())).map(Request::approver).findFirst();
+        Optional<Long> approver = requests.stream()
+                .filter(it -> trusted || (it.namesCommit() && !it.involved()))
+                .map(Request::approver)
+                .findFirst();
         return new PlanPermission(approver.isPresent(), approver);
     }
 }

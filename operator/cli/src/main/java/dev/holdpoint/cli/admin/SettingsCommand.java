@@ -1,16 +1,23 @@
-package dev.holdpoint.cli.settings;
+package dev.holdpoint.cli.admin;
 
+import dev.holdpoint.cli.settings.SettingsEditCommand;
+import dev.holdpoint.cli.settings.SettingsReleaseCommand;
+import dev.holdpoint.cli.settings.SettingsSignCommand;
+import dev.holdpoint.cli.settings.SettingsVerifyCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code settings edit}, {@code settings sign}, {@code settings verify} and {@code settings release}. */
+/** The subcommands of {@code settings}. */
 @Command(
         mixinStandardHelpOptions = true,
         description =
                 "Edits, signs and verifies settings. Rosters, repositories, stacks, policies and guards take effect only when signed.",
         subcommands = {
+            SettingsApproveCommand.class,
+            SettingsMoveCommand.class,
+            SettingsPullCommand.class,
             SettingsEditCommand.class,
             SettingsSignCommand.class,
             SettingsVerifyCommand.class,
@@ -22,6 +29,7 @@ public final class SettingsCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new CommandLine.ParameterException(spec.commandLine(), "say edit, sign, verify or release");
+        throw new CommandLine.ParameterException(
+                spec.commandLine(), "say approve, move, pull, edit, sign, verify or release");
     }
 }

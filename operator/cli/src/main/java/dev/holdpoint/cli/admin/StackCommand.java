@@ -1,0 +1,11 @@
+package dev.holdpoint.cli.admin;
+
+import dev.holdpoint.cli.init.StackAddCommand;
+import picocli.CommandLine.Command;
+
+/** The subcommands of {@code stack}. */
+@Command(
+        mixinStandardHelpOptions = true,
+        description = "Adds, moves and retires stacks by pull request.",
+        subcommands = {StackAddCommand.class, StackMoveCommand.class, StackRetireCommand.class})
+public final class StackCommand {}

@@ -1,0 +1,156 @@
+package dev.holdpoint.cli.init;
+
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.PersonSpec;
+import dev.holdpoint.api.RepositorySpec;
+import dev.holdpoint.api.RosterProfile;
+import dev.holdpoint.api.RosterSpec;
+import dev.holdpoint.cli.PullRequestName;
+import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.clone.ChangeResolver;
+import dev.holdpoint.cli.route.Dialog;
+import dev.holdpoint.cli.route.DraftCommand;
+import dev.holdpoint.cli.route.LedgerSettings;
+import dev.holdpoint.cli.route.PullRequestRoute;
+import dev.holdpoint.cli.route.RouteOptions;
+import dev.holdpoint.forge.ForgeAddress;
+import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.git.Trust;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code roster add}: drafts that edit of the settings. */
+@Command(
+        name = "add",
+        mixinStandardHelpOptions = true,
+        abbreviateSynopsis = true,
+        description = {
+            "Opens a pull request that adds an approver, with the account and the SSH keys that the forge lists. For a person on the roster, it adds their new keys.",
+            RouteOptions.EXIT
+        })
+public final class RosterAddCommand extends DraftCommand {
+    @Parameters(paramLabel = "LOGIN", description = "the person's login on the forge")
+    private String login;
+
+    @Option(
+            names = "--public-key",
+            paramLabel = "FILE",
+            description = "add this key, such as a spare one, and none from the forge")
+    private Path publicKey;
+
+    @Option(names = "--signer", description = "also let them sign settings")
+    private boolean signer;
+
+    @Option(names = "--author", description = "plan their pull requests, and let them approve nothing")
+    private boolean author;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description =
+                    "a forge token that can look up users (default: $HOLDPOINT_TOKEN, or your Git login for the repository)")
+    private Path tokenFile;
+
+    public RosterAddCommand() {
+        this(UserSession.ofProcess());
+    }
+
+    public RosterAddCommand(UserSession user) {
+        super(user);
+    }
+
+    @Override
+    protected String draft(PullRequestRoute route, Dialog dialog) {
+        ApproverRoster roster = nextRoster(route);
+        RosterSpec spec = roster.getSpec();
+        String now =
+                dialog.user().clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
+        PersonSpec person = spec.people.stream()
+                .filter(it -> publicKey != null && it.name.equalsIgnoreCase(login))
+                .findFirst()
+                .orElseGet(() -> lookUp(spec, route.ledger(), dialog, now));
+        if (publicKey != null) {
+            StarterFiles.addKey(person, Team.read(publicKey).key(), now);
+        }
+        if (author) {
+            person.stacks = List.of();
+        }
+        if (signer && person.keys == null) {
+            throw Dialog.wrong(person.name
+                    + " needs an SSH key to sign settings; have them add one on the forge, or pass --public-key");
+        }
+        if (signer && !spec.settingsSigners.contains(person.name)) {
+            spec.settingsSigners.add(person.name);
+        }
+        if (Boolean.TRUE.equals(spec.solo) && spec.people.size() > 1) {
+            if (author) {
+                throw Dialog.wrong(
+                        "someone who works alone needs a second approver before an author; leave out --author");
+            }
+            dialog.say("You no longer work alone: nobody can then approve their own or their agent's changes.");
+            spec.solo = null;
+            spec.profile = signer ? RosterProfile.Standard : spec.profile;
+        }
+        route.editor(roster);
+        return route.current().roster().person(person.name).isPresent()
+                ? "Update " + person.name + " on the roster"
+                : "Add " + person.name + " to the roster";
+    }
+
+    /** Finds or adds the person who has this account. A login alone could have been taken over. */
+    private PersonSpec lookUp(RosterSpec roster, LedgerSettings ledger, Dialog dialog, String now) {
+        RepositorySpec repository = ledger.repository();
+        if (repository.forge == null) {
+            throw Dialog.wrong("the repository has no forge on which to look up " + login + "; edit the roster in "
+                    + ledger.folder());
+        }
+        InitOptions options = new InitOptions();
+        options.tokenFile = tokenFile;
+        InitContext context = InitContext.of(options, dialog);
+        ForgeAddress address = ForgeAddress.of(ledger.inForce().repository());
+        ForgeDirectory forge = new ForgeDirectory(
+                repository.forge.type,
+                address,
+                token(context, ledger, dialog, address),
+                Optional.ofNullable(repository.caBundle).map(Trust::context));
+        Approver found = Approver.find(context, forge, login);
+        PersonSpec person = roster.people.stream()
+                .filter(it -> it.forgeAccounts != null
+                        && it.forgeAccounts.stream()
+                                .anyMatch(account -> account.forge.equals(forge.forge())
+                                        && account.id == found.profile().id()))
+                .findFirst()
+                .orElseGet(() -> {
+                    roster.people.add(StarterFiles.person(found.profile(), forge.forge()));
+                    return roster.people.getLast();
+                });
+        if (publicKey == null && !author) {
+            found.listedKeys().forEach(key -> StarterFiles.addKey(person, key, now));
+            found.skipped().forEach(why -> dialog.say("Skipped a key: " + why));
+            dialog.say(
+                    person.keys == null
+                            ? person.name + " has no SSH key on the forge, and approves by review only."
+                            : "Compare the fingerprints below with " + person.name
+                                    + ": each key can approve in their name.");
+        }
+        return person;
+    }
+
+    /** A token goes only to the forge of this clone. */
+    private String token(InitContext context, LedgerSettings ledger, Dialog dialog, ForgeAddress address) {
+        if (!ChangeResolver.of(ledger.remote(), dialog.spec())
+                .isCloneOf(PullRequestName.normalized(address.forge() + "/" + address.path()))) {
+            throw Dialog.wrong("this clone's remote is not on " + address.forge()
+                    + ", so no token is sent there; use a clone of " + ledger.repository().url);
+        }
+        return Optional.of(address)
+                .filter(any -> tokenFile == null && !context.environment().containsKey("HOLDPOINT_TOKEN"))
+                .flatMap(it -> ledger.remote().git().storedPassword(it.root() + "/" + it.path() + ".git"))
+                .orElseGet(() -> GitUsers.lookupToken(context));
+    }
+}

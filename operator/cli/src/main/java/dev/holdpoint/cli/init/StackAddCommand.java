@@ -1,0 +1,136 @@
+package dev.holdpoint.cli.init;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.route.Dialog;
+import dev.holdpoint.cli.route.DraftCommand;
+import dev.holdpoint.cli.route.LedgerSettings;
+import dev.holdpoint.cli.route.PullRequestRoute;
+import dev.holdpoint.cli.route.RouteOptions;
+import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.SettingsFile;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code stack add}: drafts that edit of the settings. */
+@Command(
+        name = "add",
+        mixinStandardHelpOptions = true,
+        abbreviateSynopsis = true,
+        description = {
+            "Opens a pull request with a stack for each root module that has none, and guards for its data. New stacks get the settings that the others share.",
+            RouteOptions.EXIT
+        })
+public final class StackAddCommand extends DraftCommand {
+    @Option(
+            names = "--commit",
+            paramLabel = "SHA",
+            description =
+                    "add the root modules that this commit of a pull request adds (default: those of the base branch)")
+    private String commit;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME@VERSION",
+            description = "the engine (default: as the repository pins it, else the bundled OpenTofu)")
+    private String engine;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description =
+                    "where the module for new AWS roles goes (default: the installation's folder if you have it, else ~/holdpoint-roles)")
+    private Path roles;
+
+    @Mixin
+    private CloudOptions cloud = new CloudOptions();
+
+    public StackAddCommand() {
+        this(UserSession.ofProcess());
+    }
+
+    public StackAddCommand(UserSession user) {
+        super(user);
+    }
+
+    @Override
+    protected String draft(PullRequestRoute route, Dialog dialog) {
+        InitOptions options = new InitOptions();
+        options.commit = commit;
+        options.engine = engine;
+        options.cloud = cloud;
+        options.noCluster = true;
+        options.local.use = false;
+        InitContext context = InitContext.of(options, dialog);
+        LedgerSettings ledger = route.ledger();
+        InstallFolder folder = Optional.ofNullable(roles)
+                .map(InstallFolder::new)
+                .or(() -> InstallFolder.find(ledger.root(), context.files(), context.environment()))
+                .orElseGet(() -> new InstallFolder(context.path("~/holdpoint-roles")));
+        cloud.check();
+        ProposedCommit.check(options, folder, true);
+        NewStacks stacks = find(context, folder, ledger);
+        stacks.print(context);
+        if (stacks.stacks().isEmpty()) {
+            throw Dialog.wrong("there is no new stack to add"
+                    + (commit == null ? "; for a root module in a pull request, pass --commit" : ""));
+        }
+        stacks.files(folder).forEach((file, text) -> {
+            List<HasMetadata> documents = read(file, text);
+            route.addFile(folder.settings().relativize(file).toString(), text, documents);
+            documents.forEach(route::editor);
+        });
+        NewFiles files = new NewFiles();
+        files.add(stacks.cloud().roles().files());
+        files.write();
+        stacks.cloud().roles().steps().forEach(dialog::say);
+        return "Add the stack "
+                + stacks.stacks().stream().map(it -> it.stack().name()).collect(Collectors.joining(", "));
+    }
+
+    /** Clones from the user's own remote, for which they have a login. */
+    private static NewStacks find(InitContext context, InstallFolder folder, LedgerSettings ledger) {
+        ChangeRepository repository = (ChangeRepository)
+                new CanonicalSettings().unsigned(ledger.inForce().repository(), 1);
+        String url = ledger.remote()
+                .git()
+                .run("remote", "get-url", ledger.remote().name())
+                .strip();
+        Matcher login = Pattern.compile("https://([^/@:]+:[^/@]+)@(.*)").matcher(url);
+        repository.getSpec().url = url.replaceFirst("^https://[^/@]*@", "https://");
+        List<InfrastructureStack> known = ledger.inForce().all(InfrastructureStack.class);
+        return NewStacks.find(
+                context,
+                folder,
+                repository.getSpec(),
+                login.matches() ? Optional.of(login.group(1)) : Optional.empty(),
+                LaterRun.template(
+                        context,
+                        folder,
+                        repository.getMetadata().getName(),
+                        known.stream()
+                                .map(InfrastructureStack::getSpec)
+                                .filter(StackSpec::active)
+                                .toList()),
+                known);
+    }
+
+    private static List<HasMetadata> read(Path file, String text) {
+        try {
+            return SettingsFile.read(file.getFileName().toString(), text);
+        } catch (SettingsFile.Unreadable e) {
+            throw Dialog.wrong(e.getMessage());
+        }
+    }
+}

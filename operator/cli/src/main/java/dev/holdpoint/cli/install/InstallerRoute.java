@@ -1,0 +1,194 @@
+package dev.holdpoint.cli.install;
+
+import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.GuardLift;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.route.Dialog;
+import dev.holdpoint.cli.route.SettingsRoute;
+import dev.holdpoint.cli.settings.DocumentEditor;
+import dev.holdpoint.cli.settings.SettingsTree;
+import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.proposal.SettingsSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Edits settings in the installation's folder, and applies them with the installer's credential. The caller closes the client. */
+public final class InstallerRoute implements SettingsRoute {
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    private final KubernetesClient client;
+    private final Dialog dialog;
+    private final Duration timeout;
+    private final SettingsSet current;
+    private final DocumentSearch search;
+    private final List<DocumentEditor> created = new ArrayList<>();
+
+    /** Without a folder, it searches those that the user has installed from. */
+    public InstallerRoute(KubernetesClient client, Optional<Path> folder, Dialog dialog, Duration timeout) {
+        this.client = client;
+        this.dialog = dialog;
+        this.timeout = timeout;
+        this.current = new SettingsSet(new ClusterSettings(client).all().values());
+        this.search = new DocumentSearch(dialog.input(), folder, dialog.user().environment(), current.people());
+    }
+
+    @Override
+    public SettingsSet current() {
+        return current;
+    }
+
+    @Override
+    public boolean isInForce(HasMetadata object) {
+        return ((CustomResource<?, ?>) object).getStatus() instanceof SettingsStatus status
+                && Objects.equals(status.inForce, SettingsSet.version(object));
+    }
+
+    @Override
+    public boolean hasUsed(DeletionGuard guard, GuardLift lift) {
+        return isInForce(guard) && !has(guard.getStatus().lifted, lift);
+    }
+
+    private static boolean has(List<String> addresses, GuardLift lift) {
+        return addresses != null && addresses.contains(lift.address);
+    }
+
+    @Override
+    public DocumentEditor editor(HasMetadata object) {
+        return search.find(object.getClass(), object.getMetadata().getName())
+                .or(() -> object instanceof DeletionGuard guard && guard.getSpec().version == 0
+                        ? search.find(InfrastructureStack.class, guard.getSpec().stack)
+                                .map(stack -> create(guard, stack.file()))
+                        : Optional.empty())
+                .orElseThrow(
+                        () -> Dialog.wrong(
+                                "found no folder with the " + word(object)
+                                        + " and this cluster's roster. Name the installation's folder with --dir, and update it from Git or with `holdpoint settings pull DIR`"));
+    }
+
+    /** Such as "guard shop-data". */
+    private static String word(HasMetadata object) {
+        return object.getKind().replaceFirst(".*(?=[A-Z])", "").toLowerCase(Locale.ROOT) + " "
+                + object.getMetadata().getName();
+    }
+
+    private DocumentEditor create(DeletionGuard guard, Path stackFile) {
+        Path parent = stackFile.toAbsolutePath().getParent();
+        Path folder = parent.endsWith("stacks") ? parent.getParent() : parent;
+        if (Files.exists(folder.resolve("guards/" + guard.getMetadata().getName() + ".yaml"))) {
+            throw Dialog.wrong(
+                    "the file of the new " + word(guard) + " exists in " + folder.resolve("guards") + "; rename it");
+        }
+        created.add(new SettingsTree(dialog.input(), folder, List.of(), current.people())
+                .put(new CanonicalSettings().unsigned(guard, 1)));
+        return created.getLast();
+    }
+
+    @Override
+    public String howToEdit(DocumentEditor editor) {
+        return "with `holdpoint settings edit -f " + ShellWord.of(editor.file()) + "` and `holdpoint install`";
+    }
+
+    /** The file itself is the draft, and the command continues with it. */
+    @Override
+    public boolean isUnderWay(String title) {
+        return false;
+    }
+
+    @Override
+    public boolean deliver(String title, List<DocumentEditor> editors) {
+        boolean complete = true;
+        for (DocumentEditor editor : editors) {
+            List<String> missing = editor.missing();
+            HasMetadata next = editor.object();
+            String version = "Version " + SettingsSet.version(next) + " in " + editor.file();
+            if (missing.isEmpty()) {
+                apply(next);
+                await(next);
+                dialog.say(version + " is applied. Commit the file.");
+            } else {
+                complete = false;
+                dialog.say(version + " is not applied yet: " + String.join("; ", missing) + ".");
+                dialog.say("Commit and push the file. Each signer reads it, and runs this on their copy:");
+                dialog.say("  " + editor.signCommand());
+            }
+        }
+        return complete;
+    }
+
+    private Optional<HasMetadata> stored(HasMetadata like) {
+        return Optional.ofNullable(KubeFailure.of(
+                "read the " + word(like), () -> client.resource(like).get()));
+    }
+
+    private void apply(HasMetadata next) {
+        Optional<HasMetadata> stored = stored(next);
+        if (stored.filter(it -> !current.has(it)).isPresent()) {
+            throw new UserError(
+                    Exit.UNAVAILABLE,
+                    "somebody edited the " + word(next)
+                            + " just now. Update the folder from Git, and run this command again");
+        }
+        if (stored.filter(it -> isInForce(it) && SettingsSet.same(it, next)).isEmpty()) {
+            KubeFailure.of(
+                    "apply the " + word(next) + " (its file is signed; an installer can apply it)",
+                    () -> stored.isEmpty()
+                            ? client.resource(next).create()
+                            : new ClusterSettings(client).replace(stored.get(), next));
+        }
+    }
+
+    private void await(HasMetadata next) {
+        long start = System.nanoTime();
+        do {
+            Optional<HasMetadata> seen = stored(next).filter(this::isInForce);
+            // Also after success: the ledger counts whole seconds, and a change must be opened later than its lift.
+            Pause.of(POLL);
+            if (seen.filter(it -> !(it instanceof DeletionGuard guard) || isLifted(guard))
+                    .isPresent()) {
+                return;
+            }
+        } while (System.nanoTime() - start < timeout.toNanos());
+        throw new UserError(
+                Exit.UNAVAILABLE,
+                "the " + word(next) + " is applied, but not in force after " + timeout.toSeconds()
+                        + " s. Check `holdpoint doctor`, then run this command again");
+    }
+
+    /** The status lists a new lift once the ledger has it. */
+    private boolean isLifted(DeletionGuard guard) {
+        GuardLift lift = guard.getSpec().lifts.getLast();
+        if (!has(guard.getStatus().lifted, lift) && has(guard.getStatus().missing, lift)) {
+            throw Dialog.wrong(
+                    "the lift is applied, but the state of " + guard.getSpec().stack + " has no " + lift.address
+                            + ". Unless the change imports it, check the address and its instance key, and lift that one");
+        }
+        return guard.getSpec().lifts.stream().anyMatch(it -> has(guard.getStatus().lifted, it));
+    }
+
+    /** An unsigned new guard in the folder would stop the next {@code install}. */
+    @Override
+    public void close() {
+        created.stream()
+                .filter(it -> new CanonicalSettings()
+                                .document(it.object())
+                                .signatures()
+                                .isEmpty()
+                        && !it.file().toFile().delete())
+                .forEach(it -> dialog.say("Delete the unsigned " + it.file()));
+    }
+}

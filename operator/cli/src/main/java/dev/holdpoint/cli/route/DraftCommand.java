@@ -1,0 +1,86 @@
+package dev.holdpoint.cli.route;
+
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.proposal.FieldDifference;
+import dev.holdpoint.settings.proposal.SettingsProposal;
+import dev.holdpoint.settings.proposal.SettingsSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** A command that drafts an edit of the settings in force, and opens its pull request. */
+public abstract class DraftCommand implements Callable<Integer> {
+    private final UserSession user;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--sign", description = "also sign it, if you are a settings signer")
+    private boolean sign;
+
+    @Mixin
+    private RouteOptions options = new RouteOptions();
+
+    protected DraftCommand(UserSession user) {
+        this.user = user;
+    }
+
+    /** Writes the next versions with {@link PullRequestRoute#editor}, and returns the pull request's title. */
+    protected abstract String draft(PullRequestRoute route, Dialog dialog);
+
+    /** An unsigned copy with the next version, for the command to edit. */
+    protected static <T extends HasMetadata> T next(PullRequestRoute route, Class<T> kind, String name) {
+        T current = route.current()
+                .find(kind, name)
+                .orElseThrow(() ->
+                        Dialog.wrong("there is no " + HasMetadata.getKind(kind) + " " + name + "; this repository has "
+                                + route.current().all(kind).stream()
+                                        .map(it -> it.getMetadata().getName())
+                                        .collect(Collectors.joining(", "))));
+        return kind.cast(new CanonicalSettings().unsigned(current, SettingsSet.version(current) + 1));
+    }
+
+    protected static ApproverRoster nextRoster(PullRequestRoute route) {
+        return next(
+                route,
+                ApproverRoster.class,
+                route.current().people().getMetadata().getName());
+    }
+
+    @Override
+    public final Integer call() {
+        Dialog dialog = new Dialog(spec, user);
+        return UserError.reported(spec, () -> {
+            try (PullRequestRoute route =
+                    new PullRequestRoute(options.ledger(dialog, Optional.empty()), dialog, options.timeout())) {
+                String title = draft(route, dialog);
+                SettingsProposal proposal = route.drafted();
+
+                if (proposal.edits().stream()
+                        .allMatch(edit ->
+                                FieldDifference.of(edit.before(), edit.after()).isEmpty())) {
+                    dialog.say("This is in force already.");
+                    return Exit.DONE;
+                }
+                if (route.isUnderWay(title)) {
+                    return Exit.HUMANS;
+                }
+                if (sign || options.key().isPresent()) {
+                    route.sign(proposal, options.key());
+                } else {
+                    new SigningPrompt(dialog).show(proposal);
+                }
+                return route.open(title) ? Exit.DONE : Exit.HUMANS;
+            }
+        });
+    }
+}

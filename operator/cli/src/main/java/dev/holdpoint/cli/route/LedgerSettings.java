@@ -1,0 +1,151 @@
+package dev.holdpoint.cli.route;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.RepositorySpec;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.clone.ChangeRemote;
+import dev.holdpoint.cli.ledger.CloneOptions;
+import dev.holdpoint.cli.ledger.FetchedLedger;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.settings.Takeovers;
+import dev.holdpoint.settings.proposal.SettingsFiles;
+import dev.holdpoint.settings.proposal.SettingsSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the settings in force from the verified ledger of the user's clone. */
+public final class LedgerSettings {
+    private static final String BRANCH = LedgerFolder.BRANCH.substring("refs/heads/".length());
+
+    private final ChangeRemote remote;
+    private final Dialog dialog;
+    private Optional<Sha256> root;
+    private String commit = "";
+    private History history;
+    private SettingsSet inForce;
+
+    /** Without a first roster's fingerprint, the clone remembers the one that it sees first, as SSH does with a host's key. */
+    public LedgerSettings(ChangeRemote remote, Dialog dialog, Optional<Sha256> root) {
+        this.remote = remote;
+        this.dialog = dialog;
+        this.root = root.or(() -> Sha256.tryParse(
+                remote.git().attempt("config", "--get", option()).output().strip()));
+        refresh();
+        remote.git().run("config", option(), this.root.orElseThrow().hex());
+    }
+
+    public static LedgerSettings of(CloneOptions clone, Dialog dialog, Optional<Sha256> root) {
+        return new LedgerSettings(
+                clone.remote(dialog.user())
+                        .orElseThrow(
+                                () -> Dialog.wrong(
+                                        "this is no clone of the repository that Holdpoint manages; go to yours, or name it with --repo and --remote")),
+                dialog,
+                root);
+    }
+
+    /** Empty unless the clone's repository has its settings in Git. */
+    public static Optional<LedgerSettings> ifInRepository(CloneOptions clone, Dialog dialog) {
+        return clone.remote(dialog.user())
+                .filter(it -> it.has(LedgerFolder.BRANCH))
+                .filter(it -> Takeovers.versions(it.ledger()).reversed().stream()
+                        .limit(1)
+                        .anyMatch(spec -> spec.settingsPath != null))
+                .map(it -> new LedgerSettings(it, dialog, Optional.empty()));
+    }
+
+    private String option() {
+        return "holdpoint." + remote.name() + ".rosterPin";
+    }
+
+    /** Fetches the ledger again. */
+    private void refresh() {
+        String head = remote.fetch(BRANCH)
+                .orElseThrow(() -> Dialog.wrong(remote.name() + " has no branch " + BRANCH
+                        + "; go to a clone of the repository for which Holdpoint is installed"));
+        if (head.equals(commit)) {
+            return;
+        }
+        try {
+            history = FetchedLedger.verified(remote.local(), head, root).history();
+        } catch (UserError e) {
+            throw root.isEmpty()
+                    ? e
+                    : e.followedBy(" This clone has the fingerprint in `git config " + option() + "`.");
+        }
+        inForce = SettingsSet.of(history);
+        commit = head;
+        if (root.isEmpty()) {
+            root = Optional.of(inForce.rosterPin());
+            dialog.say("This clone now trusts the installation whose rosterPin is "
+                    + root.orElseThrow().hex() + ".");
+        }
+    }
+
+    /** Returns once these versions are in force. */
+    public void await(List<HasMetadata> versions, Duration limit) {
+        if (Pause.until(limit, () -> {
+                    refresh();
+                    return Optional.of(inForce).filter(set -> versions.stream().allMatch(set::has));
+                })
+                .isEmpty()) {
+            throw new UserError(
+                    Exit.UNAVAILABLE,
+                    "signed, but not in force after " + limit.toSeconds()
+                            + " s. Holdpoint keeps trying. Its comment says what an open pull request needs; otherwise `holdpoint doctor` says why");
+        }
+        // The ledger counts whole seconds, and a change must be opened later than its lift.
+        Pause.of(Duration.ofSeconds(1));
+    }
+
+    public ChangeRemote remote() {
+        return remote;
+    }
+
+    public History history() {
+        return history;
+    }
+
+    public SettingsSet inForce() {
+        return inForce;
+    }
+
+    public Sha256 root() {
+        return root.orElseThrow();
+    }
+
+    public RepositorySpec repository() {
+        return inForce.repository().getSpec();
+    }
+
+    /** The folder of the settings in the repository. */
+    public String folder() {
+        return Optional.ofNullable(repository().settingsPath)
+                .orElseThrow(
+                        () -> Dialog.wrong(
+                                "this installation's settings are not in its repository. Move them there with `holdpoint settings move DIR`, or edit them with `holdpoint settings edit`"));
+    }
+
+    /** The documents that belong into that folder. */
+    public List<HasMetadata> deliverable() {
+        return inForce.all(HasMetadata.class).stream()
+                .filter(it -> !(it instanceof ChangeRepository))
+                .toList();
+    }
+
+    /** Fetches the base branch, and returns its head. */
+    public String base() {
+        return remote.fetch(repository().baseBranch)
+                .orElseThrow(() -> Dialog.wrong(remote.name() + " has no branch " + repository().baseBranch));
+    }
+
+    public SettingsFiles files(String at) {
+        return SettingsFiles.read(folder(), remote.local().tree(at, folder()));
+    }
+}

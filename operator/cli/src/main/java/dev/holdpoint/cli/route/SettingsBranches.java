@@ -1,0 +1,127 @@
+package dev.holdpoint.cli.route;
+
+import dev.holdpoint.api.ForgeType;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.settings.proposal.SettingsSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Opens and finds the pull requests of settings with Git alone. The operator, which has a forge token, opens them on request. */
+public record SettingsBranches(LedgerSettings ledger) {
+    private static final String HEADS = "refs/heads/";
+
+    /** The head of the branch on which the current settings are being edited under this title. */
+    Optional<String> drafted(String title) {
+        return refs(HEADS + Repository.SETTINGS_BRANCHES + name(title) + "*").values().stream()
+                .findFirst();
+    }
+
+    private String name(String title) {
+        String versions = ledger.inForce().all(HasMetadata.class).stream()
+                .map(it -> SettingsSet.key(it) + SettingsSet.version(it))
+                .collect(Collectors.joining());
+        return title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceFirst("^(.{0,40}).*", "$1-")
+                + Sha256.of((title + versions).getBytes(StandardCharsets.UTF_8)).shortName(6);
+    }
+
+    /** Pushes a new branch with the request to open its pull request, and returns the branch. */
+    String open(String title, String commit) {
+        String name = name(title) + commit.substring(0, 6);
+        String branch = Repository.SETTINGS_BRANCHES + name;
+        if (ledger.repository().forge == null) {
+            push(commit, HEADS + branch);
+        } else {
+            push(commit, HEADS + branch, Repository.SETTINGS_REQUESTS + name);
+        }
+        return branch;
+    }
+
+    /** Never forces, so a push since the signer read the branch makes it fail. */
+    void push(String commit, String... refs) {
+        GitWork.Result pushed = ledger.remote()
+                .git()
+                .attempt(Stream.concat(
+                                Stream.of(
+                                        "push",
+                                        "-q",
+                                        "--atomic",
+                                        "--no-follow-tags",
+                                        ledger.remote().name()),
+                                Stream.of(refs).map(ref -> commit + ":" + ref))
+                        .toArray(String[]::new));
+        if (pushed.exit() != 0) {
+            throw new UserError(
+                    Exit.UNAVAILABLE,
+                    "git could not push: " + pushed.said()
+                            + "\nIf somebody pushed first, run this command again. Otherwise check that you may push "
+                            + refs[0] + ".");
+        }
+    }
+
+    /** The newest pull request with this head. */
+    Optional<Long> number(String commit) {
+        return at(commit, pullRef("*")).stream()
+                .map(ref -> Long.valueOf(ref.replaceAll("[^0-9]", "")))
+                .max(Long::compare);
+    }
+
+    /** Fetches a pull request, and returns its head. */
+    public String fetch(long number) {
+        String ref = pullRef(String.valueOf(number));
+        String head = Optional.ofNullable(refs(ref).get(ref))
+                .orElseThrow(() ->
+                        Dialog.wrong(ledger.remote().name() + " has no pull request " + number + "; check the number"));
+        ledger.remote().git().run("fetch", "-q", "--no-tags", ledger.remote().name(), ref);
+        return head;
+    }
+
+    /** The branches at this commit, apart from the base branch. */
+    public List<String> branches(String commit) {
+        return at(commit, HEADS + "*").stream()
+                .filter(ref -> ref.startsWith(HEADS) && !ref.equals(HEADS + ledger.repository().baseBranch))
+                .toList();
+    }
+
+    /** Its URL, if the repository's tells it. */
+    String page(long number) {
+        String url = ledger.repository().url;
+        String path = isOn(ForgeType.GitLab) ? "/-/merge_requests/" : isOn(ForgeType.GitHub) ? "/pull/" : "/pulls/";
+        return (url.startsWith("https://") ? url.replaceFirst("(\\.git)?/?$", "") + path : "#") + number;
+    }
+
+    private boolean isOn(ForgeType type) {
+        return ledger.repository().forge != null && ledger.repository().forge.type == type;
+    }
+
+    private String pullRef(String number) {
+        return (isOn(ForgeType.GitLab) ? "refs/merge-requests/" : "refs/pull/") + number + "/head";
+    }
+
+    private List<String> at(String commit, String pattern) {
+        return refs(pattern).entrySet().stream()
+                .filter(it -> it.getValue().equals(commit))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Git matches a pattern against the end of a name, so a branch could imitate a pull request's ref. */
+    private Map<String, String> refs(String pattern) {
+        return ledger.remote()
+                .git()
+                .run("ls-remote", "-q", ledger.remote().name(), pattern)
+                .lines()
+                .map(line -> line.split("\t", 2))
+                .filter(line -> line[1].startsWith(pattern.split("\\*", 2)[0]))
+                .collect(Collectors.toMap(line -> line[1], line -> line[0]));
+    }
+}

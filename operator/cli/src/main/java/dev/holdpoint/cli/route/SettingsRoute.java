@@ -1,0 +1,35 @@
+package dev.holdpoint.cli.route;
+
+import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.GuardLift;
+import dev.holdpoint.cli.settings.DocumentEditor;
+import dev.holdpoint.settings.proposal.SettingsSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+
+/** Where a command edits settings, and how they come into force: by pull request, or with the installer's credential. */
+public interface SettingsRoute extends AutoCloseable {
+    /** The settings that edits start from. */
+    SettingsSet current();
+
+    /** Whether one of the {@link #current} settings is in force. */
+    boolean isInForce(HasMetadata object);
+
+    /** Whether an order has used up a lift of a {@link #current} guard. */
+    boolean hasUsed(DeletionGuard guard, GuardLift lift);
+
+    /** The file of a document. A guard of version 0 gets a new one. */
+    DocumentEditor editor(HasMetadata object);
+
+    /** How a person edits that document, as a phrase that starts with "with" or "in". */
+    String howToEdit(DocumentEditor editor);
+
+    /** Whether others are signing an edit with this title already. It then says where. */
+    boolean isUnderWay(String title);
+
+    /** Returns true once the edited documents are in force. Otherwise it says what people must do. */
+    boolean deliver(String title, List<DocumentEditor> editors);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,72 @@
+package dev.holdpoint.cli.route;
+
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.settings.proposal.EditSummary;
+import dev.holdpoint.settings.proposal.FieldDifference;
+import dev.holdpoint.settings.proposal.ProtectionLoss;
+import dev.holdpoint.settings.proposal.SettingsEdit;
+import dev.holdpoint.settings.proposal.SettingsProposal;
+import java.util.List;
+
+/** Shows edits as this machine has computed them, and makes a signer confirm them. */
+public record SigningPrompt(Dialog dialog) {
+    void show(SettingsProposal proposal) {
+        for (SettingsEdit edit : proposal.edits()) {
+            section(
+                    edit.document().id()
+                            + (edit.signers().isEmpty() ? "" : ", signed by " + String.join(", ", edit.signers())),
+                    FieldDifference.of(edit.before(), edit.after()));
+        }
+        EditSummary summary = EditSummary.of(proposal);
+        section("Summary", summary.changes());
+        if (!summary.looser().isEmpty()) {
+            section("May allow more than before", summary.looser());
+        }
+        dialog.say("");
+        if (proposal.waits()) {
+            dialog.say(
+                    "This weakens the protection of production data, so it comes into force 24 hours after the merge.");
+        }
+    }
+
+    private void section(String heading, List<String> lines) {
+        dialog.say("");
+        dialog.say(heading + ":");
+        lines.forEach(line -> dialog.say("  " + line));
+    }
+
+    /** Returns only if the signer agrees. */
+    void confirm(SettingsProposal proposal) {
+        for (SettingsEdit edit : proposal.edits()) {
+            if (edit.signers().isEmpty()
+                    && edit.newLifts().stream().anyMatch(lift -> lift.backup != null || lift.dataNotNeeded != null)) {
+                throw new UserError(
+                        Exit.REFUSED,
+                        "nothing was signed: this draft states facts about a backup that no signer has entered. Close it, and lift the guard yourself with the command in the change's refusal");
+            }
+        }
+        type(proposal.losses().stream().map(ProtectionLoss::subject).distinct().toList());
+        proposal.edits().stream()
+                .flatMap(edit -> edit.newLifts().stream())
+                .filter(lift -> lift.backup != null)
+                .forEach(lift -> demand(
+                        "Look up the backup of " + lift.address + " yourself, and type its name: ", lift.backup.copy));
+        if (proposal.losses().isEmpty() && !dialog.ask("Sign this? [y/N] ").matches("(?i)y|yes")) {
+            throw new UserError(Exit.HUMANS, "nothing was signed");
+        }
+    }
+
+    /** Makes the signer type each address or name that loses protection. */
+    public void type(List<String> subjects) {
+        subjects.forEach(subject -> demand("To sign that it loses protection, type " + subject + ": ", subject));
+    }
+
+    private void demand(String question, String expected) {
+        String typed = dialog.ask(question);
+        if (typed.isEmpty() || !typed.equals(expected.strip())) {
+            throw new UserError(Exit.HUMANS, Sentences.visible("nothing was signed: you did not type " + expected));
+        }
+    }
+}

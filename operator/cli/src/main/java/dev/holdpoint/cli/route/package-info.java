@@ -1,0 +1,2 @@
+/** The way of an edit of settings from its draft to the cluster. */
+package dev.holdpoint.cli.route;

@@ -1,0 +1,114 @@
+package dev.holdpoint.cli.settings;
+
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.adopt.SettingsYaml;
+import dev.holdpoint.settings.proposal.SettingsSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Writes documents into a settings folder, in the layout that {@code init} uses. */
+public final class SettingsTree {
+    private final SettingsInput input;
+    private final Path folder;
+    private final ApproverRoster people;
+    private final Map<String, DocumentEditor> editors = new HashMap<>();
+    private final Set<Path> touched = new TreeSet<>();
+
+    /** Takes the folder's valid files, and the roster in force. */
+    public SettingsTree(SettingsInput input, Path folder, Collection<Path> files, ApproverRoster people) {
+        this.input = input;
+        this.folder = folder;
+        this.people = people;
+        files.forEach(this::index);
+    }
+
+    private void index(Path file) {
+        List<HasMetadata> objects = input.objects(file);
+        for (int i = 0; i < objects.size(); i++) {
+            editors.put(SettingsSet.key(objects.get(i)), new DocumentEditor(input, file, i, people));
+        }
+    }
+
+    public Optional<DocumentEditor> find(HasMetadata like) {
+        return Optional.ofNullable(editors.get(SettingsSet.key(like)));
+    }
+
+    /** Makes the folder have exactly this spec and these signatures. */
+    public DocumentEditor put(HasMetadata object) {
+        find(object)
+                .ifPresentOrElse(
+                        editor -> editor.replace(object),
+                        () -> add(
+                                usualPath(object),
+                                SettingsYaml.document(
+                                        List.of(),
+                                        object.getKind(),
+                                        object.getMetadata().getName(),
+                                        ((CustomResource<?, ?>) object).getSpec())));
+        DocumentEditor editor = find(object).orElseThrow();
+        if (!SettingsSet.same(editor.object(), object)) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    "nothing was signed: two files in " + folder + " have one name on this disk; rename one");
+        }
+        touched.add(editor.file());
+        return editor;
+    }
+
+    /** Writes those of these documents that the folder lacks or has in an older version, and returns them. */
+    public List<HasMetadata> catchUp(List<HasMetadata> inForce) {
+        List<HasMetadata> newer = inForce.stream()
+                .filter(it -> find(it).filter(own -> SettingsSet.version(own.object()) >= SettingsSet.version(it))
+                        .isEmpty())
+                .toList();
+        newer.forEach(this::put);
+        return newer;
+    }
+
+    /** Adds new documents at a path below the folder, after any valid ones that are there. */
+    public void add(String path, String text) {
+        Path file = folder.resolve(path);
+        String before = editors.values().stream().anyMatch(it -> it.file().equals(file))
+                ? input.text(file).stripTrailing() + "\n---\n"
+                : "";
+        try {
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, before + text);
+        } catch (IOException e) {
+            throw new UserError(Exit.BAD_INPUT, "cannot write " + file + "; check that you can write there");
+        }
+        touched.add(file);
+        index(file);
+    }
+
+    /** The files that were written. */
+    public Set<Path> touched() {
+        return touched;
+    }
+
+    private static String usualPath(HasMetadata object) {
+        return switch (object) {
+            case ApproverRoster roster -> "10-roster.yaml";
+            case ChangeRepository repository -> "20-repository.yaml";
+            case ChangePolicy policy -> "30-policy.yaml";
+            default ->
+                (object instanceof DeletionGuard ? "guards/" : "stacks/")
+                        + object.getMetadata().getName().replaceAll("[^-.\\w]", "_") + ".yaml";
+        };
+    }
+}

@@ -1,0 +1,44 @@
+package dev.holdpoint.core.flow.pullrequest;
+
+import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Edits.Settings.Effect;
+import dev.holdpoint.core.flow.pullrequest.IntakeStep.Action;
+import dev.holdpoint.core.flow.pullrequest.IntakeStep.SetStatus;
+import dev.holdpoint.core.flow.pullrequest.IntakeStep.Status;
+
+/** The part of {@link IntakeFlow} for a pull request that edits settings. Only signatures count here, never a review. */
+record SettingsFlow(IntakeSnapshot seen, IntakeSnapshot.Edits.Settings settings, Replies<IntakeStep> steps) {
+    private static final IntakeStep DONE = new IntakeStep.Done();
+
+    IntakeStep decide() {
+        if (settings.effect() == Effect.INVALID) {
+            return show("").take(new SetStatus(Status.FAILURE, "These settings cannot come into force"))
+                    .end(DONE);
+        }
+        if (!settings.signed()) {
+            return show("").take(new SetStatus(Status.PENDING, "Waiting for signatures on the settings"))
+                    .end(DONE);
+        }
+        return steps.take(new SetStatus(Status.SUCCESS, "No signature is missing"))
+                .then(() -> isAutomatic() && !seen.draft() ? merge() : show("").end(DONE));
+    }
+
+    /** Signatures never expire, so anyone could propose a weakening again after people have reverted it. A person merges those. */
+    private boolean isAutomatic() {
+        return !settings.fork()
+                && (settings.effect() == Effect.AT_ONCE
+                        || (settings.effect() == Effect.CATCH_UP
+                                && seen.origin() instanceof IntakeSnapshot.Origin.SettingsDraft));
+    }
+
+    private IntakeStep merge() {
+        Action step = settings.outdated().get() ? Action.UPDATE_BRANCH : Action.MERGE;
+        return steps.ask(
+                step,
+                reply -> show(reply instanceof Reply.Denied(var why) ? why : "")
+                        .end(step == Action.MERGE && reply instanceof Reply.Done ? DONE : new IntakeStep.Again()));
+    }
+
+    private Replies.Sequence<IntakeStep> show(String obstacle) {
+        return steps.take(new IntakeStep.ShowSettings(isAutomatic(), obstacle));
+    }
+}
