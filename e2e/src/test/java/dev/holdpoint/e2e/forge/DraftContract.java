@@ -59,6 +59,18 @@ abstract class DraftContract extends OnTriggeredStack {
     }
 
     @Test
+    void a_revision_does_not_remove_the_draft_mark_of_a_person() {
+        shop.published();
+        hosted.setDraft(shop.number(), true);
+
+        reviseAsDraft();
+        shop.roles.markReady();
+        sync();
+
+        assertThat(shop.page().draft()).isTrue();
+    }
+
+    @Test
     void a_persons_draft_is_planned_on_request_and_becomes_ready_with_its_pull_request() throws IOException {
         cloneAs("dora").commit(FILE, "locals { more = 1 }\n").push(BRANCH);
         long number = hosted.openDraft("dora", BRANCH, "More");

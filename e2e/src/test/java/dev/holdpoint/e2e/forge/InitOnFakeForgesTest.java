@@ -165,6 +165,8 @@ class InitOnFakeForgesTest {
             assertThat(pc.stack("web").at("/observe/config").findValuesAsText("name"))
                     .containsExactly("bucket", "key", "region");
             assertThat(pc.stack("web").has("existingState")).isFalse();
+            assertThat(pc.stack("web").at("/drafts/maxOpen").asInt()).isEqualTo(5);
+            assertThat(pc.stack("web").path("publishInventory").asBoolean()).isTrue();
             assertThat(pc.stack("dns").at("/cloud/plan").toString()).contains("role/read");
             assertThat(pc.stack("dns").path("cloud").has("apply")).isFalse();
             Path roles = pc.folder.root().resolve("aws-roles/stack-web.tf");

@@ -108,6 +108,19 @@ class AgentViewRunTest {
     }
 
     @Test
+    void a_refused_change_with_a_new_read_has_no_diff_in_its_status() {
+        draft(CONFIGURATION
+                .replace("\"web\"", "\"copy\"")
+                .replace("\"small\"", "upper(strrev(nonsensitive(terraform_data.database.input)))"));
+        shop.roles.setDraft(false);
+        shop.plan();
+
+        assertThat(run(new StatusCommand(), "--diff"))
+                .contains("Refused", "only in the review")
+                .doesNotContain("ESROH");
+    }
+
+    @Test
     void the_inventory_is_listed_without_the_state_and_ends_with_the_opt_in() throws Exception {
         KubernetesClient client = shop.world.kube.client();
         InventoryPublisher publisher =

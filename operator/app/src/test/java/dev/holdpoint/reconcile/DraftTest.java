@@ -125,6 +125,7 @@ class DraftTest {
         assertThat(another("a-third", "second").findings)
                 .extracting(it -> it.rule)
                 .containsExactly("draft-limit");
+        assertThat(another("the-next-revision", "revision").phase).isEqualTo(Phase.Planning);
     }
 
     private ChangeStatus another(String name, String supersedes) {

@@ -208,6 +208,22 @@ final class ControllerRunApi implements RunApi {
 
     @Override
     public Receipt deliver(RunPod pod, Delivery delivery) {
+        boolean errors = delivery instanceof Delivery.Rejected || delivery instanceof Delivery.Unplanned;
+        return take(
+                pod,
+                errors && wanted(pod).filter(it -> !it.getSpec().stillDraft()).isEmpty() && mayHaveNewReads(pod)
+                        ? new DraftErrors(given.get(pod.job())
+                                        .map(from -> from.standing().tree()))
+                                .withheld(delivery)
+                        : delivery);
+    }
+
+    @Override
+    public Receipt failBeforeStart(RunPod pod, Delivery failure) {
+        return take(pod, failure);
+    }
+
+    private Receipt take(RunPod pod, Delivery delivery) {
         Optional<InfrastructureChange> change = wanted(pod);
         if (change.isEmpty()) {
             return Receipt.UNWANTED;
@@ -246,13 +262,7 @@ final class ControllerRunApi implements RunApi {
         if (ChangeOperation.of(change).storesState()) {
             states.add(ports.stateStore().uploaded(change.getSpec().stacks.getFirst(), change.getSpec().source.state));
         }
-        Delivery redacted = driver.redacted(delivery, states, secrets.get(pod.job()));
-        parts.reports()
-                .note(
-                        pod,
-                        change.getSpec().stillDraft() && mayHaveNewReads(pod)
-                                ? DraftErrors.withheld(redacted)
-                                : redacted);
+        parts.reports().note(pod, driver.redacted(delivery, states, secrets.get(pod.job())));
         return Receipt.STORED;
     }
 

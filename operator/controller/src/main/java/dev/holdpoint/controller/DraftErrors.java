@@ -1,12 +1,18 @@
 package dev.holdpoint.controller;
 
+import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunApi.Diagnostic;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Withholds the engine's errors of a draft that shows no values, because a provider or a function may quote what it was given. */
-final class DraftErrors {
+/**
+ * Withholds the engine's errors of a draft that shows no values, because a provider or a function may quote what it was given.
+ *
+ * @param tree the files that the run was given, if they are known
+ */
+record DraftErrors(Optional<Tree> tree) {
     /** Errors about the configuration's text, which quote only names from it and from the provider's schema. */
     private static final Pattern OF_THE_TEXT = Pattern.compile(
             "Unsupported (argument|block type)|Invalid (resource type|data source)|Reference to undeclared (resource|input variable|local value|module)");
@@ -27,27 +33,29 @@ final class DraftErrors {
     private static final String WITHHELD =
             "The text is withheld until the draft is marked ready, because the draft reads data in a new way.";
 
-    private DraftErrors() {}
-
-    static Delivery withheld(Delivery said) {
+    Delivery withheld(Delivery said) {
         if (said instanceof Delivery.Rejected(var diagnostics)) {
             return new Delivery.Rejected(
-                    diagnostics.stream().map(DraftErrors::withheld).toList());
+                    diagnostics.stream().map(this::withheld).toList());
         }
         return said instanceof Delivery.Unplanned(var diagnostics)
                 ? new Delivery.Unplanned(
-                        diagnostics.stream().map(DraftErrors::withheld).toList())
+                        diagnostics.stream().map(this::withheld).toList())
                 : said;
     }
 
-    private static Diagnostic withheld(Diagnostic said) {
-        return OF_THE_TEXT.matcher(said.summary()).matches()
+    private Diagnostic withheld(Diagnostic said) {
+        // A plan can write a file, and name it after a value.
+        boolean given = tree.stream()
+                .flatMap(it -> it.files().keySet().stream())
+                .anyMatch(path -> path.text().equals(said.file()));
+        return given && OF_THE_TEXT.matcher(said.summary()).matches()
                 ? said
                 : new Diagnostic(
                         said.severity(),
                         FIXED.contains(said.summary()) ? said.summary() : "The plan failed",
-                        said.file(),
-                        said.line(),
+                        given ? said.file() : "",
+                        given ? said.line() : 0,
                         WITHHELD);
     }
 }

@@ -13,6 +13,7 @@ import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -21,6 +22,7 @@ import dev.holdpoint.review.derive.NeededLifts;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
+import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.review.text.DiffBlocks;
 import java.util.Arrays;
 import java.util.List;
@@ -77,14 +79,27 @@ final class PlanReport {
         }
         status.plan = plan;
         status.draft = draft(seen);
-        String diff = DiffBlocks.ofReview(
-                        preview.derived().review(), preview.derived().attachments())
-                .within(ChangeStatus.LONGEST_DIFF);
+        String diff = diff(preview, sources);
         status.diff = diff.isEmpty() ? null : diff;
         status.tier = plan.tier;
         status.summary = summary(sources.change(), template.actions());
         status.approvals = "0/" + plan.required;
         status.findings = findings(preview.derived().verdict().findings());
+    }
+
+    /** A refusal calls no reviewer either, so the status must not show what it read. A draft's review withholds that itself. */
+    private static String diff(Preview preview, RoundSources sources) {
+        if (preview.derived().verdict() instanceof Verdict.Refused
+                && !sources.change().getSpec().stillDraft()
+                && !StaticScan.newReads(
+                                sources.baseTree(),
+                                sources.tree(),
+                                sources.settings().stack().getSpec())
+                        .isEmpty()) {
+            return "  # The diff is only in the review, because the refused plan reads data in a new way.\n";
+        }
+        return DiffBlocks.ofReview(preview.derived().review(), preview.derived().attachments())
+                .within(ChangeStatus.LONGEST_DIFF);
     }
 
     private static Boolean draft(ControllerObservation seen) {

@@ -90,6 +90,7 @@ final class SnapshotBuilder {
                         || status.plan.expires == null
                         || Boolean.TRUE.equals(status.observed)
                         || draft(change) != DraftState.NONE
+                        || (change.getSpec().draft != null && !isReported(change))
                 ? Optional.of(Instant.parse(change.getMetadata().getCreationTimestamp())
                         .plus(UNPLANNED))
                 : Optional.of(Instant.parse(status.plan.expires));

@@ -26,6 +26,11 @@ public interface RunApi {
      */
     Receipt deliver(RunPod pod, Delivery delivery);
 
+    /** Takes a failure that the role found itself before the run got its assignment, and so has nothing that a plan read. No pod can call this. */
+    default Receipt failBeforeStart(RunPod pod, Delivery failure) {
+        return deliver(pod, failure);
+    }
+
     /**
      * A pod as TokenReview and the API server prove it.
      *

@@ -40,6 +40,11 @@ public record ReaderRunApi(RunApi desk, Function<RunApi.RunPod, GitLogin> reader
     }
 
     @Override
+    public Receipt failBeforeStart(RunPod pod, Delivery failure) {
+        return desk.failBeforeStart(pod, failure);
+    }
+
+    @Override
     public Receipt deliver(RunPod pod, Delivery delivery) {
         return desk.deliver(pod, delivery);
     }

@@ -11,6 +11,7 @@ import dev.holdpoint.core.flow.pullrequest.PullRequestFlow;
 import dev.holdpoint.core.flow.pullrequest.PullRequestKind;
 import dev.holdpoint.core.flow.pullrequest.PullRequestKind.Parent;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot;
+import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.DraftMark;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.Predecessor;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.Revision;
 import dev.holdpoint.core.flow.pullrequest.PullState;
@@ -102,7 +103,7 @@ final class PullRequestObserver {
                         isUninvited(change),
                         MergeRules.awaitsUpdate(change),
                         change.getSpec().stillDraft(),
-                        isMarkedAsDraft(change)),
+                        mark()),
                 kind(),
                 Revisions.number(change).isPresent(),
                 view(number, pull),
@@ -120,12 +121,18 @@ final class PullRequestObserver {
         return change.getStatus().pullRequest != null && Boolean.TRUE.equals(change.getStatus().pullRequest.draft);
     }
 
-    /** Whether Holdpoint may have made the pull request a draft, for this change or for the one that it continues. */
-    boolean isOfDraft() {
-        return change.getSpec().draft != null
-                || older.get()
-                        .filter(it -> it.getSpec().stillDraft() || isMarkedAsDraft(it))
-                        .isPresent();
+    private DraftMark mark() {
+        if (isMarkedAsDraft(change)) {
+            return DraftMark.HOLDPOINT;
+        }
+        return pull.filter(Forge.PullRequest::draft).isPresent() ? DraftMark.PERSON : DraftMark.NOBODY;
+    }
+
+    /** Whether the draft mark of a pull request that was just opened or inherited is Holdpoint's. */
+    boolean ownsDraftMark() {
+        return inherited.get().isPresent()
+                ? isMarkedAsDraft(older.get().orElseThrow())
+                : change.getSpec().draft != null;
     }
 
     static PullState state(ChangeContext context, Optional<Forge.PullRequest> pull) {

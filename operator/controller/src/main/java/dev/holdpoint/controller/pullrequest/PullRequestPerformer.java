@@ -65,7 +65,8 @@ final class PullRequestPerformer {
             case PullRequestStep.Comment(var note) -> done(() -> comment(note));
             case PullRequestStep.SetDraft(var draft) -> {
                 forge.setDraft(pull().number(), draft);
-                yield result(it -> it.draft = draft ? true : null);
+                // At once: if a later step failed, the mark would pass for a person's.
+                yield done(() -> parts.writer().write(change, it -> it.draft = draft ? true : null));
             }
             case PullRequestStep.Withdraw(var reason) ->
                 done(() -> parts.writer().recordWithdrawal(change, reason));
@@ -165,7 +166,7 @@ final class PullRequestPerformer {
         status.branch = onSource ? null : pull().head();
         status.url = pull.map(Forge.PullRequest::url).orElse(null);
         status.state = PullRequestState.Open;
-        status.draft = (!onSource && pull().draft() && seen.isOfDraft()) ? true : null;
+        status.draft = (!onSource && pull().draft() && seen.ownsDraftMark()) ? true : null;
     }
 
     private void comment(String note) {

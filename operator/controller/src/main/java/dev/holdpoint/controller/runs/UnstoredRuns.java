@@ -61,6 +61,11 @@ public final class UnstoredRuns {
             }
 
             @Override
+            public Receipt failBeforeStart(RunPod pod, Delivery failure) {
+                return running.getOrDefault(pod.changeUid(), others).failBeforeStart(pod, failure);
+            }
+
+            @Override
             public Receipt deliver(RunPod pod, Delivery delivery) {
                 return running.getOrDefault(pod.changeUid(), others).deliver(pod, delivery);
             }

@@ -25,6 +25,13 @@ public final class NewReads {
             "google_compute_zones",
             "google_iam_policy");
 
+    /** Another role, program or file makes the same block read something else. A new module counts only by its contents. */
+    private static final List<CapabilitySource> SOURCES = List.of(
+            flow -> new NewReads(flow).all(),
+            new BlockCapabilities(),
+            new PathCapabilities(),
+            new TerragruntCapabilities());
+
     private static final String RULE = "read";
     private static final String UNMASK = "nonsensitive";
 
@@ -46,9 +53,7 @@ public final class NewReads {
     public static List<String> between(Optional<Tree> baseline, Tree after, Loading how) {
         try {
             return Capabilities.compare(
-                            baseline.map(tree -> Capabilities.load(tree, how)),
-                            Capabilities.load(after, how),
-                            List.of(flow -> new NewReads(flow).all()))
+                            baseline.map(tree -> Capabilities.load(tree, how)), Capabilities.load(after, how), SOURCES)
                     .stream()
                     .map(ScanFinding::saw)
                     .distinct()
@@ -59,11 +64,7 @@ public final class NewReads {
     }
 
     private List<Capability> all() {
-        // Another region or role makes the same data source read something else.
-        new BlockCapabilities()
-                .of(flow).stream()
-                        .filter(it -> it.rule().equals(BlockCapabilities.PROVIDER))
-                        .forEach(found::add);
+
         for (ModuleCall module : flow.tree().calls()) {
             for (Block block : flow.declared().blocks(module).values()) {
                 read(block, module);

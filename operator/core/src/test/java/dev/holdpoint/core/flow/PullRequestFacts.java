@@ -10,6 +10,7 @@ import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Content;
 import dev.holdpoint.core.flow.pullrequest.PlanCommand;
 import dev.holdpoint.core.flow.pullrequest.PullRequestKind;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot;
+import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.DraftMark;
 import dev.holdpoint.core.flow.pullrequest.PullState;
 import dev.holdpoint.core.flow.pullrequest.Reply;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
@@ -30,7 +31,7 @@ record PullRequestFacts(Map<String, String> facts) {
                         is("uninvited"),
                         is("outdated"),
                         is("draft"),
-                        is("marked")),
+                        value("marked", DraftMark.NOBODY)),
                 kind(),
                 !is("new"),
                 pull(7, "pull"),

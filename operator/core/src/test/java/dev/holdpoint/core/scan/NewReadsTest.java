@@ -44,6 +44,7 @@ class NewReadsTest {
                 "module \"m\" {\n source = \"./m\"\n v = local.x\n}",
                 "import {\n to = aws_sqs_queue.q\n id = local.x\n}",
                 "provider \"aws\" { region = local.x }",
+                "locals { y = file(\"/etc/${local.x}\") }",
                 "locals { y = upper(nonsensitive(local.x)) }",
                 "locals { y = \"a${core::nonsensitive(local.x)}\" }",
                 "locals { y = templatefile(\"t.tpl\", { v = local.x }) }",

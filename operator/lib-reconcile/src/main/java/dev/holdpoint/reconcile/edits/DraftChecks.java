@@ -8,11 +8,14 @@ import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Checks that a stack allows a draft, and that its requester has room for it. */
 public final class DraftChecks {
@@ -47,34 +50,62 @@ public final class DraftChecks {
                     "Mark the change ready, or ask the platform team to add `drafts` to the InfrastructureStack."));
         }
         int most = Objects.requireNonNullElse(drafts.maxOpen, DraftsSpec.USUAL_MAX_OPEN);
-        return isAdmitted(change) || ParentChanges.of(change).isPresent() || ahead(context, changes) < most
+        return isAdmitted(change) || ahead(context, changes) < most
                 ? Optional.empty()
                 : Optional.of(new Objection(
                         LIMIT,
                         "",
-                        change.getSpec().requester + " has reached the limit of open drafts on the stack "
+                        change.getSpec().askedBy() + " has reached the limit of open drafts on the stack "
                                 + context.stack() + ", which is " + most + ".",
                         "Withdraw another draft, or mark it ready. This one is then planned within minutes."));
     }
 
-    /** The requester's drafts that have a place, or were created earlier. A split change counts once. */
+    /** The requester's other drafts that have a place, inherit one, or were created earlier. A split change counts once. */
     private static long ahead(ChangeContext context, Changes changes) {
         InfrastructureChange change = context.change();
-        Set<String> ahead = new HashSet<>();
+        List<InfrastructureChange> drafts = new ArrayList<>(List.of(change));
         changes.eachOpen(context.stack(), other -> {
-            if (other.getSpec().requester.equals(change.getSpec().requester)
+            if (other.getSpec().askedBy().equals(change.getSpec().askedBy())
                     && other.getSpec().stillDraft()
                     && Withdrawals.of(other).isEmpty()
-                    && (isAdmitted(other) || BY_AGE.compare(other, change) < 0)) {
-                ahead.add(ChangeMessage.place(other));
+                    && !isOverLimit(other)
+                    && (isAdmitted(other) || other.getSpec().supersedes != null || BY_AGE.compare(other, change) < 0)) {
+                drafts.add(other);
             }
         });
-        ahead.remove(predecessor(change));
+        Set<String> ahead = drafts.stream().map(DraftChecks::draftName).collect(Collectors.toCollection(HashSet::new));
+        for (InfrastructureChange older : drafts) {
+            // A member may supersede another of the same draft.
+            if (drafts.stream()
+                    .anyMatch(newer ->
+                            supersedes(newer, older) && !draftName(newer).equals(draftName(older)))) {
+                ahead.remove(draftName(older));
+            }
+        }
+        ahead.remove(draftName(change));
         return ahead.size();
     }
 
-    private static String predecessor(InfrastructureChange change) {
-        return change.getMetadata().getNamespace() + "/" + Objects.requireNonNullElse(change.getSpec().supersedes, "");
+    private static String draftName(InfrastructureChange change) {
+        return ParentChanges.of(change)
+                .map(parent -> parent.namespace + "/" + parent.name)
+                .orElseGet(() -> ChangeMessage.place(change));
+    }
+
+    private static boolean supersedes(InfrastructureChange newer, InfrastructureChange older) {
+        return older.getMetadata().getName().equals(newer.getSpec().supersedes)
+                && older.getMetadata().getNamespace().equals(newer.getMetadata().getNamespace())
+                && older.getSpec().requester.equals(newer.getSpec().requester)
+                && older.getMetadata()
+                                .getCreationTimestamp()
+                                .compareTo(newer.getMetadata().getCreationTimestamp())
+                        <= 0;
+    }
+
+    private static boolean isOverLimit(InfrastructureChange change) {
+        return change.getStatus() != null
+                && change.getStatus().findings != null
+                && change.getStatus().findings.stream().anyMatch(it -> LIMIT.equals(it.rule));
     }
 
     private static boolean isAdmitted(InfrastructureChange change) {

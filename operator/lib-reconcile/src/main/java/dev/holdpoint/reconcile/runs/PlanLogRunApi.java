@@ -33,6 +33,11 @@ public final class PlanLogRunApi implements RunApi {
     }
 
     @Override
+    public Receipt failBeforeStart(RunPod pod, Delivery failure) {
+        return desk.failBeforeStart(pod, failure);
+    }
+
+    @Override
     public Receipt deliver(RunPod pod, Delivery delivery) {
         if (!(delivery instanceof Delivery.LogPart(var part, var text))) {
             return desk.deliver(pod, delivery);

@@ -135,7 +135,7 @@ public final class ProviderRunApi implements RunApi {
             }
             failure = new Delivery.Failed(e.getMessage());
         }
-        desk.deliver(pod, failure);
+        desk.failBeforeStart(pod, failure);
         return Optional.empty();
     }
 

@@ -5,6 +5,7 @@ import dev.holdpoint.core.flow.pullrequest.PullRequestKind.Linked;
 import dev.holdpoint.core.flow.pullrequest.PullRequestKind.Parent;
 import dev.holdpoint.core.flow.pullrequest.PullRequestKind.Source;
 import dev.holdpoint.core.flow.pullrequest.PullRequestKind.Split;
+import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.DraftMark;
 import dev.holdpoint.core.flow.pullrequest.PullRequestStep.Action;
 import dev.holdpoint.core.flow.pullrequest.PullRequestStep.Comment;
 import dev.holdpoint.core.flow.pullrequest.PullRequestStep.Release;
@@ -97,9 +98,11 @@ public final class PullRequestFlow {
                 : closed.withdraw(seen.pull()).end(Wait.IDLE);
     }
 
-    /** Compares with Holdpoint's own mark and not with the forge's, because a person may make a draft to hold the apply. */
+    /** A person may mark a draft to hold the apply, so Holdpoint neither takes over nor removes that mark. */
     private Replies.Sequence<PullRequestStep> markDraft() {
-        return steps.takeIf(change.draft() != change.markedAsDraft(), new PullRequestStep.SetDraft(change.draft()));
+        return steps.takeIf(
+                change.mark() == (change.draft() ? DraftMark.NOBODY : DraftMark.HOLDPOINT),
+                new PullRequestStep.SetDraft(change.draft()));
     }
 
     /** A group is withdrawn as a whole. A parent withdraws its members itself, unless it was deleted or its settings are not in force. */

@@ -32,7 +32,6 @@ public record PullRequestSnapshot(
      * @param observed whether its stack only observes
      * @param uninvited whether it was refused because its requester may not ask at all
      * @param awaitsUpdate whether its apply waits for the branch to be up to date
-     * @param markedAsDraft whether Holdpoint has marked its own pull request as a draft
      */
     public record Change(
             FlowPhase phase,
@@ -42,7 +41,7 @@ public record PullRequestSnapshot(
             boolean uninvited,
             boolean awaitsUpdate,
             boolean draft,
-            boolean markedAsDraft) {
+            DraftMark mark) {
         boolean isAppliedInFull() {
             return phase == FlowPhase.APPLIED && !partial;
         }
@@ -88,6 +87,13 @@ public record PullRequestSnapshot(
      * @param newer whether newer changes were created from it; for a linked pull request, from its source
      */
     public record Others(LazyFact<Predecessor> predecessor, LazyFact<Revision> revision, LazyFact<Boolean> newer) {}
+
+    /** Who has marked Holdpoint's pull request as a draft. */
+    public enum DraftMark {
+        NOBODY,
+        HOLDPOINT,
+        PERSON
+    }
 
     /** The superseded change whose open pull request this one continues. */
     public enum Predecessor {

@@ -6,6 +6,7 @@ import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.pullrequest.IntakeStep.Status;
 import dev.holdpoint.core.flow.pullrequest.PullRequestKind;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot;
+import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.DraftMark;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.Predecessor;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.Revision;
 import dev.holdpoint.core.flow.pullrequest.PullRequestStep;
@@ -45,7 +46,7 @@ final class PullRequestModel {
                         false,
                         change.awaitsUpdate,
                         false,
-                        false),
+                        DraftMark.NOBODY),
                 change.source == 0
                         ? new PullRequestKind.Proposed(false, false)
                         : new PullRequestKind.Source(false, PullRequestKind.Parent.NONE),
