@@ -2,6 +2,7 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.BranchRequirement;
 import dev.holdpoint.api.ForgeType;
+import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.ClusterOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -207,6 +208,9 @@ final class InitOptions {
 
     @Option(names = "--yes", description = "accept all defaults, and write without confirmation")
     boolean yes;
+
+    /** Only {@code stack add} sets it, because its user edits no file before signing. */
+    Stage stage;
 
     @Mixin
     CloudOptions cloud = new CloudOptions();

@@ -142,6 +142,7 @@ record NewStacks(
                 status.notes(),
                 HEADING,
                 (spec, state) -> {
+                    spec.stage = Objects.requireNonNullElse(options.stage, spec.stage);
                     spec.policies = List.of(StarterPolicy.nameFor(spec.stage));
                     spec.accounts = null;
                     spec.encodedValues = EncodedValues.Diff;
@@ -239,7 +240,7 @@ record NewStacks(
                 .filter(draft -> draft.spec().stage != Stage.Production)
                 .map(draft -> draft.stack().name())
                 .toList();
-        if (!others.isEmpty()) {
+        if (!others.isEmpty() && context.options().stage == null) {
             context.say("  Not production, judging by their names: " + String.join(", ", others) + ".");
         }
         if (stacks.stream().anyMatch(draft -> draft.spec().observes())) {

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.init;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.route.Dialog;
@@ -47,6 +48,12 @@ public final class StackAddCommand extends DraftCommand {
     private String engine;
 
     @Option(
+            names = "--stage",
+            paramLabel = "STAGE",
+            description = "${COMPLETION-CANDIDATES} (default: guessed from the folder's name)")
+    private Stage stage;
+
+    @Option(
             names = "--dir",
             paramLabel = "DIR",
             description =
@@ -69,6 +76,7 @@ public final class StackAddCommand extends DraftCommand {
         InitOptions options = new InitOptions();
         options.commit = commit;
         options.engine = engine;
+        options.stage = stage;
         options.cloud = cloud;
         options.noCluster = true;
         options.local.use = false;

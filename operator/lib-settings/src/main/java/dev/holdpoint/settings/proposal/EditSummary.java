@@ -84,7 +84,8 @@ public record EditSummary(List<String> changes, List<String> looser) {
             changes.add(subject + " is new.");
             return;
         }
-        changes.add(subject + " gets version " + edit.is("version") + ", so open changes under it are planned again.");
+        changes.add(subject + " gets version " + edit.is("version")
+                + (edit.is("retired").asBoolean() ? "." : ", so open changes under it are planned again."));
         MEANINGS.forEach((meaning, fields) -> {
             List<String> edited = fields.stream().filter(edit::changes).toList();
             if (!edited.isEmpty()) {
