@@ -44,6 +44,7 @@ class RuleTypesTest {
             "holdpoint-s1 undefined field 'stack'", Set.of("StackState", "DeletionGuard"),
             "holdpoint-s1 undefined field 'applyAccount'", Set.of("StackState"),
             "holdpoint-s1 undefined field 'accounts'", Set.of("InfrastructureStack"),
+            "holdpoint-s1 undefined field 'undelivered'", Set.of("ChangeRepository"),
             "holdpoint-s1 undefined field 'requester'", Set.of("BreakGlass"));
 
     /** What Kubernetes says of one rule for one kind. */
