@@ -49,23 +49,26 @@ abstract class SettingsContract extends OnSeveralStacks {
         WorkingCopy clone = cloneAs(person);
         clone.git("config", "user.name", person);
         clone.git("config", "user.email", person + "@shop.example");
-        CompletableFuture<Cli> running = CompletableFuture.supplyAsync(() -> Cli.run(
-                command.apply(new UserSession(
-                        Map.of(
-                                "HOME",
-                                pods.toString(),
-                                "GIT_SSL_CAINFO",
-                                hosted.caFile().toString()),
-                        InstantSource.system(),
-                        new BufferedReader(new StringReader(typed)))),
-                Stream.concat(
-                                Stream.of(words),
-                                Stream.of(
-                                        "--repo",
-                                        clone.folder.resolve("shop").toString(),
-                                        "--key",
-                                        shop.world.shop.keyFile(person).toString()))
-                        .toArray(String[]::new)));
+        // Not in the common pool, whose one thread the Kubernetes client needs on a small machine.
+        CompletableFuture<Cli> running = CompletableFuture.supplyAsync(
+                () -> Cli.run(
+                        command.apply(new UserSession(
+                                Map.of(
+                                        "HOME",
+                                        pods.toString(),
+                                        "GIT_SSL_CAINFO",
+                                        hosted.caFile().toString()),
+                                InstantSource.system(),
+                                new BufferedReader(new StringReader(typed)))),
+                        Stream.concat(
+                                        Stream.of(words),
+                                        Stream.of(
+                                                "--repo",
+                                                clone.folder.resolve("shop").toString(),
+                                                "--key",
+                                                shop.world.shop.keyFile(person).toString()))
+                                .toArray(String[]::new)),
+                Thread.ofPlatform()::start);
         String base = git("rev-parse", "main");
         while (!running.isDone()) {
             stacks.work();

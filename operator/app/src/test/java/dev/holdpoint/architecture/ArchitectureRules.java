@@ -109,6 +109,7 @@ final class ArchitectureRules {
                         "review.cel..",
                         "review.text..",
                         "review.scan..",
+                        "settings.proposal",
                         "settings"));
         rules.put("the Kubernetes client has its homes", kubernetesClient());
         rules.put("no cycles", noCycles());

@@ -70,8 +70,8 @@ public final class SettingsFindings {
                         .roster(roster).ok().map(RosterKeys::withoutSpare).orElse(List.of()).stream()
                                 .map(name -> Finding.warning(
                                         "if " + name + " loses their only key, the settings can never change again",
-                                        "keep a spare key offline, and add it with `holdpoint roster add " + name
-                                                + " --public-key FILE`; or add another signer"))
+                                        "create a spare key with `ssh-keygen -f spare`, keep it offline, and add it with `holdpoint roster add "
+                                                + name + " --public-key spare.pub`; or add another signer"))
                                 .toList()
                 : List.of();
     }

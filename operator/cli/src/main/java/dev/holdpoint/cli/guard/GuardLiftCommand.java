@@ -24,7 +24,7 @@ import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.dataloss.DataKind;
 import dev.holdpoint.core.verdict.input.TestedBackup;
 import dev.holdpoint.review.derive.Disposal;
-import dev.holdpoint.review.derive.NeededLifts;
+import dev.holdpoint.review.text.LiftsFile;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -178,7 +178,7 @@ public final class GuardLiftCommand implements Callable<Integer> {
     }
 
     private int forChange(SettingsRoute route, RefusedChange refused) {
-        NeededLifts.Published needs = refused.needs();
+        LiftsFile needs = refused.needs();
         List<WantedLifts> wanted = WantedLifts.of(route, needs.stack(), needs.lifts());
         say("On the stack " + needs.stack() + ", " + refused.name() + " needs these lifts:");
         wanted.stream().flatMap(WantedLifts::lines).distinct().forEach(this::say);

@@ -16,7 +16,7 @@ import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.ChangeOrigin;
-import dev.holdpoint.review.derive.NeededLifts;
+import dev.holdpoint.review.text.LiftsFile;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** A change whose plan lacks lifts. */
-record RefusedChange(ChangeName name, NeededLifts.Published needs) {
+record RefusedChange(ChangeName name, LiftsFile needs) {
     static RefusedChange inCluster(KubernetesClient client, String given) {
         InfrastructureChange change = new ChangeFinder(client, Namespaces.AGENTS).find(given);
         List<LiftStatus> lifts = Optional.ofNullable(change.getStatus())
@@ -34,7 +34,7 @@ record RefusedChange(ChangeName name, NeededLifts.Published needs) {
                 .orElseThrow(() -> needsNone(change.getMetadata().getName(), "status"));
         return new RefusedChange(
                 ChangeName.of(change),
-                new NeededLifts.Published(
+                new LiftsFile(
                         change.getSpec().stacks.getFirst(),
                         ChangeOrigin.of(change).requested().planAgain(),
                         lifts));
@@ -45,7 +45,7 @@ record RefusedChange(ChangeName name, NeededLifts.Published needs) {
         ChangeRemote remote = ledger.remote();
         ChangeName name = ChangeResolver.of(remote, spec).one(given);
         String head = remote.fetch(name);
-        String path = name.folder() + NeededLifts.FILE;
+        String path = name.folder() + LiftsFile.NAME;
         try {
             // A file that the commit only inherits could be anybody's.
             byte[] json = remote.local()
@@ -61,7 +61,7 @@ record RefusedChange(ChangeName name, NeededLifts.Published needs) {
                 throw new UserError(
                         Exit.REFUSED, "the operator has not signed the review of " + name + "; wait for its next plan");
             }
-            return new RefusedChange(name, new JsonMapper().readValue(json, NeededLifts.Published.class));
+            return new RefusedChange(name, new JsonMapper().readValue(json, LiftsFile.class));
         } catch (Clone.Odd | IOException e) {
             throw Dialog.wrong("cannot read " + path + "; use the CLI of the installed release: " + e.getMessage());
         }

@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.DraftCommand;
@@ -96,7 +97,7 @@ public final class StackAddCommand extends DraftCommand {
         }
         stacks.files(folder).forEach((file, text) -> {
             List<HasMetadata> documents = read(file, text);
-            route.addFile(folder.settings().relativize(file).toString(), text, documents);
+            route.addFile(LocalPaths.withSlashes(folder.settings().relativize(file)), text, documents);
             documents.forEach(route::editor);
         });
         NewFiles files = new NewFiles();

@@ -77,7 +77,7 @@ public final class InstallerRoute implements SettingsRoute {
                 .orElseThrow(
                         () -> Dialog.wrong(
                                 "found no folder with the " + word(object)
-                                        + " and this cluster's roster. Name the installation's folder with --dir, and update it from Git or with `holdpoint settings pull DIR`"));
+                                        + " and this cluster's roster. Name the installation's folder with --dir, and update it from Git or with `holdpoint settings pull`"));
     }
 
     /** Such as "guard shop-data". */

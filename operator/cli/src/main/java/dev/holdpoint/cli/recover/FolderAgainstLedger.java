@@ -80,7 +80,7 @@ final class FolderAgainstLedger {
             throw new UserError(
                     Exit.REFUSED,
                     "these settings would not be in force on the new cluster:\n" + String.join("\n", problems)
-                            + "\nUpdate the folder from Git or with `holdpoint settings pull DIR`, or add the missing signatures with `holdpoint settings sign`.");
+                            + "\nUpdate the folder from Git or with `holdpoint settings pull`, or add the missing signatures with `holdpoint settings sign`.");
         }
     }
 

@@ -59,7 +59,7 @@ final class TakeoverDraft {
                 + ledger.history().head().hex());
         settings.absent()
                 .forEach(id -> say.accept("warning: " + id
-                        + " is in the ledger and not in the folder. Add it with `holdpoint settings pull DIR`, unless"
+                        + " is in the ledger and not in the folder. Add it with `holdpoint settings pull`, unless"
                         + " it was deleted on purpose."));
         versions = Takeovers.versions(ledger.history());
         if (isAmendment() && versions.getLast().recovery == null) {

@@ -129,7 +129,7 @@ public final class LedgerSettings {
         return Optional.ofNullable(repository().settingsPath)
                 .orElseThrow(
                         () -> Dialog.wrong(
-                                "this installation's settings are not in its repository. Move them there with `holdpoint settings move DIR`, or edit them with `holdpoint settings edit`"));
+                                "this installation's settings are not in its repository. Move them there with `holdpoint settings move`, or edit them with `holdpoint settings edit`"));
     }
 
     /** The documents that belong into that folder. */

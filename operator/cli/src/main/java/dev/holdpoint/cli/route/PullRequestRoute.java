@@ -5,6 +5,7 @@ import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Pause;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsFolder;
 import dev.holdpoint.cli.settings.UserKey;
@@ -227,7 +228,10 @@ public final class PullRequestRoute implements SettingsRoute {
             for (Path file : SettingsFolder.files(dialog.input(), local)) {
                 List<HasMetadata> documents = dialog.input().objects(file);
                 if (documents.stream().allMatch(wanted::has)) {
-                    addFile(local.relativize(file).toString(), dialog.input().text(file), documents);
+                    addFile(
+                            LocalPaths.withSlashes(local.relativize(file)),
+                            dialog.input().text(file),
+                            documents);
                 }
             }
             checkout.tree.catchUp(ledger.deliverable());

@@ -69,7 +69,7 @@ class SettingsMoveTest {
                                     shop.keyFile("ben").toString())
                             .output())
                     .contains("settingsPath: \".holdpoint/settings\"");
-            CompletableFuture<Cli> again = CompletableFuture.supplyAsync(move);
+            CompletableFuture<Cli> again = CompletableFuture.supplyAsync(move, Thread.ofPlatform()::start);
             while (!again.isDone()) {
                 Thread.sleep(500);
                 git.deliver();

@@ -64,7 +64,8 @@ public record GuardedShop(ShopWorld world, TestUser user) {
                     StateCli.on(world.kube, user.home()).kubeconfig().toString()));
         }
         CompletableFuture<Cli> command = CompletableFuture.supplyAsync(
-                () -> Cli.run(new GuardLiftCommand(user.at(world.now, typed)), words.toArray(String[]::new)));
+                () -> Cli.run(new GuardLiftCommand(user.at(world.now, typed)), words.toArray(String[]::new)),
+                Thread.ofPlatform()::start);
 
         while (!command.isDone()) {
             Pause.of(Duration.ofMillis(50));

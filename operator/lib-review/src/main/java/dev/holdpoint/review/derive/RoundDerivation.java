@@ -30,6 +30,7 @@ import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.review.scan.TerragruntStacks;
+import dev.holdpoint.review.text.LiftsFile;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -187,8 +188,8 @@ public final class RoundDerivation {
         if (sources.settings().repository().getSpec().settingsPath != null
                 && !derived.lifts().isEmpty()) {
             files.put(
-                    folder + NeededLifts.FILE,
-                    new NeededLifts.Published(
+                    folder + LiftsFile.NAME,
+                    new LiftsFile(
                                     sources.settings().stack().getMetadata().getName(),
                                     ChangeOrigin.of(sources.change())
                                             .requested()
