@@ -15,13 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a person on call does on pods and Gitea: stop an apply, pause applies, and recover from a lost apply pod. */
@@ -205,19 +201,6 @@ class OnCallTest extends OnEmptyCluster {
                         .stream()
                         .anyMatch(it -> it.contains("approval")));
         List.of("ben", "cleo").forEach(person -> gitea.user(person).review(path, "APPROVED", head.get(), ""));
-    }
-
-    private String awaitComment(String pull, String... texts) {
-        List<String> found = new ArrayList<>();
-        Wait.until(
-                "a comment on pull request " + pull + " has " + List.of(texts),
-                STEP,
-                () -> found.addAll(comments(pull).stream()
-                        .filter(comment -> Stream.of(texts).allMatch(comment::contains))
-                        .toList()));
-        System.err.println(
-                LocalTime.now(ZoneOffset.UTC) + " " + found.getFirst().replaceFirst("(?s)<!-- holdpoint:review.*", ""));
-        return found.getFirst();
     }
 
     private void awaitMerge(String pull) {

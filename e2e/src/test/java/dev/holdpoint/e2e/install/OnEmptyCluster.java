@@ -25,6 +25,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -178,13 +181,19 @@ abstract class OnEmptyCluster {
         return asAda().get(path(pull)).at("/head/sha").asText();
     }
 
-    void awaitComment(String pull, String... texts) {
+    String awaitComment(String pull, String... texts) {
+        List<String> found = new ArrayList<>();
         Wait.until(
                 "a comment on pull request " + pull + " has " + List.of(texts),
                 STEP,
-                () -> comments(pull).stream()
-                        .anyMatch(comment -> Stream.of(texts).allMatch(comment.replaceAll(" +", " ")::contains)));
-        System.err.println(String.join("\n", comments(pull)));
+                () -> found.addAll(comments(pull).stream()
+                        .filter(comment -> Stream.of(texts)
+                                .allMatch(text -> comment.contains(text)
+                                        || comment.replaceAll(" +", " ").contains(text)))
+                        .toList()));
+        System.err.println(
+                LocalTime.now(ZoneOffset.UTC) + " " + found.getFirst().replaceFirst("(?s)<!-- holdpoint:review.*", ""));
+        return found.getFirst();
     }
 
     /** Returns the head once the comment has the plan, and the head's status asks for approvals. */
