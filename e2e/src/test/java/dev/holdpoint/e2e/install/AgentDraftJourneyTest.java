@@ -109,9 +109,9 @@ class AgentDraftJourneyTest extends OnEmptyCluster {
                 .isEqualTo("applied");
         awaitMerge(pull);
         assertThat(reviewRequests(pull)).containsExactlyInAnyOrder("ben", "cleo");
-        assertThat(get("/pulls?state=all"))
+        assertThat(get("/pulls?state=all").findValuesAsText("title"))
                 .as("the revision stays on the draft's pull request")
-                .hasSize(2);
+                .containsExactly("live-dev: Scale the API", "live-dev: Create the API", "Add the settings in force");
     }
 
     private static JsonNode call(AgentSession claude, String tool, Map<String, ?> arguments) throws IOException {
