@@ -19,6 +19,7 @@ import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.encryption.PrivateKeys;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.GiteaAudit;
@@ -35,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -502,6 +504,13 @@ class InitOnGiteaTest {
     @Test
     void a_root_of_an_unmerged_commit_gets_the_earlier_account_and_the_baseline_of_the_base_branch()
             throws IOException {
+        Wait.until(
+                "Gitea has processed the first push",
+                Duration.ofMinutes(1),
+                () -> !gitea.admin()
+                        .get("/repos/init/infra-" + number)
+                        .path("empty")
+                        .asBoolean());
         gitea.admin().post("/repos/init/infra-" + number + "/branches", Map.of("new_branch_name", "base"));
         done(init("--approver", ada, "--yes", "--branch=base", "--aws-account=123456789012", "--aws-region=eu-west-1"));
         Map<String, String> before = InitWorkstation.contents(pc.folder.root());
