@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Finds why a document cannot follow the settings in force, whoever signs it. */
+/** Finds why a document cannot follow the settings in force, regardless of its signatures. */
 final class EditValidation {
     private static final Map<String, CrdSchema> SCHEMAS = new ConcurrentHashMap<>();
 

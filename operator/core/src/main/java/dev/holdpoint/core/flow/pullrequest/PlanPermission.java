@@ -21,7 +21,7 @@ public record PlanPermission(boolean granted, Optional<Long> allowedBy) {
 
     /**
      * Decides for one stack. The pull request of a failed change has no author on the roster, so the approver who asks for the retry
-     * stands in.
+     * takes the place of the author.
      *
      * @param trusted whether the branch is in no fork, and all its authors may edit the stack
      */
