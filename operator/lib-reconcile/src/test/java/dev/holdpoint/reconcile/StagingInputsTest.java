@@ -23,6 +23,7 @@ import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.StagingRecord;
 import dev.holdpoint.core.plan.ProviderLock;
+import dev.holdpoint.reconcile.branch.BaseDifferences;
 import dev.holdpoint.reconcile.branch.CapabilityBaselines;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.branch.StagingInputs;
@@ -201,7 +202,8 @@ class StagingInputsTest {
                         Set.of(),
                         SharedEdits.NONE,
                         UnappliedCommits.NONE,
-                        new CapabilityBaselines()),
+                        new CapabilityBaselines(),
+                        new BaseDifferences()),
                 plan,
                 ledger);
     }

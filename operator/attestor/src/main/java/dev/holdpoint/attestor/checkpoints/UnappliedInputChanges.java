@@ -10,6 +10,7 @@ import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.branch.InputHistory;
+import dev.holdpoint.reconcile.branch.MissingApplies;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import java.util.ArrayList;
@@ -19,12 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Finds the finished changes that edited the inputs of a stack which has not applied those edits, such as a shared module. Their
- * authors cannot approve that stack's next plan, and only the ledger names them all.
+ * authors cannot approve that stack's next plan, and only the ledger names them all. Reviews also name the applied changes that
+ * the base branch has lost.
  */
 final class UnappliedInputChanges {
 
@@ -34,6 +35,7 @@ final class UnappliedInputChanges {
     /** A change can be merged while a stack applies, and then ends this many changes before it at most. */
     private static final int OVERTAKEN = 100;
 
+    private final History history;
     private final Repository git;
     private final String base;
     private final Map<String, AppliedCommit> applied;
@@ -47,6 +49,7 @@ final class UnappliedInputChanges {
     private record Edit(String uid, String commit, String merged) {}
 
     UnappliedInputChanges(History history, Repository git, Refs refs, String base) {
+        this.history = history;
         this.git = git;
         this.base = base;
         this.applied = AppliedCommit.byStack(history, history.proven(), refs);
@@ -71,17 +74,29 @@ final class UnappliedInputChanges {
     /** Their UIDs. */
     Set<String> of(List<InfrastructureStack> stacks) {
         Set<String> merges = new HashSet<>();
+        Set<String> uids = new HashSet<>();
         for (InfrastructureStack stack : stacks) {
             AppliedCommit last = applied.get(stack.getMetadata().getName());
             if (last != null) {
                 unapplied(stack.getSpec(), last).forEach(edit -> merges.add(edit.merged()));
+                if (last.in(git, base).isEmpty()) {
+                    MissingApplies.of(
+                                    history,
+                                    history.proven(),
+                                    stack.getMetadata().getName(),
+                                    git,
+                                    base)
+                            .uids()
+                            .forEach(uids::add);
+                }
             }
         }
         // A squash is attributed to its changes only if they explain all of its files, so a group is kept whole.
-        return edits.stream()
+        edits.stream()
                 .filter(edit -> merges.contains(edit.merged()))
                 .map(Edit::uid)
-                .collect(Collectors.toSet());
+                .forEach(uids::add);
+        return uids;
     }
 
     private Stream<Edit> unapplied(StackSpec stack, AppliedCommit last) {

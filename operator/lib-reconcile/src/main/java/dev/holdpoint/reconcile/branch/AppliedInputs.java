@@ -81,6 +81,7 @@ public record AppliedInputs(String commit, Tree tree, UnappliedCommits unapplied
                 Set.of(),
                 SharedEdits.NONE,
                 UnappliedCommits.NONE,
-                new CapabilityBaselines());
+                new CapabilityBaselines(),
+                new BaseDifferences());
     }
 }

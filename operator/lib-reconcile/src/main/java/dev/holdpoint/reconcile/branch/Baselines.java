@@ -43,18 +43,22 @@ public final class Baselines {
         UnappliedCommits commits = found.get(key)
                 .orElseGet(() -> new InputHistory(context.repository(), stack(context), base)
                         .since(last.get(), context.history()));
-        // The ledger is read after the refs, so it may name a merge that they lack.
-        if (!commits.isEmpty()
-                && commits.applied().isEmpty()
-                && context.repository()
-                        .fetch()
-                        .at(context.baseRef())
-                        .flatMap(head -> last.get().in(context.repository(), head))
-                        .isPresent()) {
-            throw new Unavailable("the base branch moved while it was read");
+        if (!commits.isEmpty() && commits.applied().isEmpty()) {
+            confirmLost(context, last.get());
         }
         found.put(key, commits);
         return commits;
+    }
+
+    /** The ledger is read after the refs, so it may name a merge that they lack. */
+    static void confirmLost(ChangeContext context, AppliedCommit last) {
+        if (context.repository()
+                .fetch()
+                .at(context.baseRef())
+                .flatMap(head -> last.in(context.repository(), head))
+                .isPresent()) {
+            throw new Unavailable("the base branch moved while it was read");
+        }
     }
 
     /** Whether the stack was applied after this base commit. Even an apply without edits changes which commits are unapplied. */
@@ -95,8 +99,11 @@ public final class Baselines {
             }
         }
         List<ScanFinding> own = scanned.secretChanges(context, diff.baseTree(), after);
-        String remedy =
-                "The cause is an unapplied commit on the base branch, and a plan runs with the stack's secrets before"
+        String remedy = unapplied.applied().isEmpty()
+                ? "The base branch was set back or rewritten and has lost the commit last applied, so no reviewed use of the secrets is known."
+                        + " Review the stack's files on the base branch, sign the InfrastructureStack with `reviewedCommit: "
+                        + diff.base() + "`, and plan again."
+                : "The cause is an unapplied commit on the base branch, and a plan runs with the stack's secrets before"
                         + " review. Revert that commit, or review it and sign the InfrastructureStack with `reviewedCommit: "
                         + unapplied.commits().getFirst().id() + "`.";
         return own.isEmpty()

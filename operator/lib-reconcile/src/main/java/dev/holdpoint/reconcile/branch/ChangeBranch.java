@@ -74,6 +74,7 @@ public final class ChangeBranch {
      * @param shared effects of the edits outside this stack
      * @param unapplied commits below the change commit whose edits the plan includes
      * @param capabilities finds what is new since the baseline
+     * @param differences finds the commits that the review names
      */
     public record Standing(
             String changeCommit,
@@ -85,7 +86,8 @@ public final class ChangeBranch {
             Set<String> emails,
             SharedEdits shared,
             UnappliedCommits unapplied,
-            CapabilityBaselines capabilities) {
+            CapabilityBaselines capabilities,
+            BaseDifferences differences) {
 
         /** The inputs of a round's derivation. Each component passes the bytes that it has read and verified itself. */
         public RoundSources sources(
@@ -99,7 +101,7 @@ public final class ChangeBranch {
                     context.change(),
                     context.settings(),
                     context.lifts(plan),
-                    context.earlierOrders(plan),
+                    context.earlierOrders(plan).on(differences.of(context, this, plan)),
                     rules(context, plan),
                     remarks(context, plan),
                     RosterNames.of(

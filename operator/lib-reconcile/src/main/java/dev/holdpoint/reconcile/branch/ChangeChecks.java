@@ -31,6 +31,7 @@ final class ChangeChecks {
     private final ScannedCommits scanned = new ScannedCommits();
     private final Baselines baselines = new Baselines(scanned);
     private final CapabilityBaselines capabilities = new CapabilityBaselines(scanned);
+    private final BaseDifferences differences = new BaseDifferences();
     private final OtherStacks others;
     final BaseInterests interests = new BaseInterests();
 
@@ -81,7 +82,8 @@ final class ChangeChecks {
                                 emails,
                                 SharedEditRemarks.of(others, diff),
                                 unapplied,
-                                capabilities)));
+                                capabilities,
+                                differences)));
         };
     }
 

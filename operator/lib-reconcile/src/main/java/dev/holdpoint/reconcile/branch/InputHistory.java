@@ -74,6 +74,20 @@ public final class InputHistory {
                         && emails.size() < MAX_EMAILS);
     }
 
+    /** The same commits by their ids on the base branch, which no later ledger entry changes. */
+    List<UnappliedCommits.Commit> after(String applied) {
+        if (!differ(applied, head)) {
+            return List.of();
+        }
+        Walk walk = new Walk(Optional.of(applied));
+        walk.run();
+        return (walk.listed.isEmpty()
+                        ? Stream.of(walk.discardingMerge())
+                        : Stream.concat(walk.listed.stream(), walk.discarding.stream()))
+                .map(this::describe)
+                .toList();
+    }
+
     /**
      * The change commits of other stacks that the forge squashed into exactly this commit, or else the commit itself. The squash of
      * an agent's change names the operator's account as its author.

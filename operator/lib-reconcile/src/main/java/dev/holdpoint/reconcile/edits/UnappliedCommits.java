@@ -72,7 +72,7 @@ public record UnappliedCommits(Optional<String> applied, List<Commit> commits, S
                 "git diff " + abbreviate(commit) + " " + commits.getFirst().shortId());
     }
 
-    private static String abbreviate(String id) {
+    public static String abbreviate(String id) {
         return id.substring(0, SHORT_ID);
     }
 

@@ -14,6 +14,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunInputs;
 import dev.holdpoint.ports.SecretValues;
+import dev.holdpoint.reconcile.branch.BaseDifferences;
 import dev.holdpoint.reconcile.branch.CapabilityBaselines;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -76,7 +77,8 @@ class AssignmentCheckTest {
                         Set.of(),
                         SharedEdits.NONE,
                         UnappliedCommits.NONE,
-                        new CapabilityBaselines()),
+                        new CapabilityBaselines(),
+                        new BaseDifferences()),
                 plan);
     }
 

@@ -49,6 +49,8 @@ public final class Checks {
             new CodeRuns(),
             new Drift(),
             new PartlyApplied(),
+            new CommitLost(),
+            new CommitUnapplied(),
             new Large(),
             new OutOfWindow(),
             new CustomRuleFindings(),

@@ -31,10 +31,7 @@ final class PartlyApplied implements Check {
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         for (EarlierOrders.Unfinished earlier : seen.background().orders().unfinished()) {
-            List<String> undone = seen.plan().effective().stream()
-                    .filter(action -> undoes(action, earlier))
-                    .map(action -> action.address() + " (" + action.effect().word() + ")")
-                    .toList();
+            List<String> undone = undone(seen, earlier.effects(), earlier.continued());
             if (!undone.isEmpty()) {
                 String pull = earlier.effects().of(OrderEffects.Kind.PULL_REQUEST).stream()
                         .map(number -> " (pull request " + number + ")")
@@ -61,18 +58,24 @@ final class PartlyApplied implements Check {
                                 .contains(Address.configured(action.address())));
     }
 
-    private static boolean undoes(PlannedAction action, EarlierOrders.Unfinished earlier) {
-        Predicate<OrderEffects.Kind> planned = kind -> earlier.effects().has(kind, action.address());
+    /** The effects of the plan that undo or overwrite those of an earlier one. */
+    static List<String> undone(CheckInput seen, OrderEffects earlier, boolean continued) {
+        return seen.plan().effective().stream()
+                .filter(action -> undoes(action, earlier, continued))
+                .map(action -> action.address() + " (" + action.effect().word() + ")")
+                .toList();
+    }
+
+    private static boolean undoes(PlannedAction action, OrderEffects earlier, boolean continued) {
+        Predicate<OrderEffects.Kind> planned = kind -> earlier.has(kind, action.address());
         // A retry repeats the effects that are left.
         return switch (action.effect()) {
             case DELETE, FORGET ->
-                planned.test(OrderEffects.Kind.CREATE)
-                        && !(earlier.continued() && planned.test(OrderEffects.Kind.DELETE));
+                planned.test(OrderEffects.Kind.CREATE) && !(continued && planned.test(OrderEffects.Kind.DELETE));
             case CREATE ->
-                planned.test(OrderEffects.Kind.DELETE)
-                        && !(earlier.continued() && planned.test(OrderEffects.Kind.CREATE));
+                planned.test(OrderEffects.Kind.DELETE) && !(continued && planned.test(OrderEffects.Kind.CREATE));
             case UPDATE, REPLACE_DESTROY_FIRST, REPLACE_CREATE_FIRST ->
-                planned.test(OrderEffects.Kind.UPDATE) && !earlier.continued();
+                planned.test(OrderEffects.Kind.UPDATE) && !continued;
             case DEPOSED_DELETE, IMPORT, MOVE, READ, OPEN, NOOP, RUN, UNKNOWN -> false;
         };
     }

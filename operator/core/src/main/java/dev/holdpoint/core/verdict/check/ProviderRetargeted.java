@@ -60,7 +60,7 @@ final class ProviderRetargeted implements Check {
                                         "the configuration before or after this change cannot be fully read, so a retargeted provider or a removed `prevent_destroy` would go unnoticed.")
                                 .approvers(
                                         "Compare the `provider` and `lifecycle` blocks yourself.",
-                                        "Have the unreadable file fixed in a separate change."));
+                                        "If a file is unreadable, have it fixed in a separate change."));
                     case QuietChange.Unprotected u -> {} // protection-lowered tells of these two
                     case QuietChange.Loosened l -> {}
                 }

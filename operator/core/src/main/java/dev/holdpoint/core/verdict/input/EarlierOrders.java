@@ -10,9 +10,18 @@ import java.util.Set;
  * @param imported the resource types that the stack has ever imported; empty if the ledger does not say. Types, because an update
  *     can change a resource's identity
  * @param unfinished the failed, targeted and refresh-only applies since the last full one
+ * @param base how the base branch differs from the commits of the full ones
  */
-public record EarlierOrders(Optional<Set<String>> imported, List<Unfinished> unfinished) {
+public record EarlierOrders(Optional<Set<String>> imported, List<Unfinished> unfinished, BaseDifference base) {
     public static final EarlierOrders UNKNOWN = new EarlierOrders(Optional.empty(), List.of());
+
+    public EarlierOrders(Optional<Set<String>> imported, List<Unfinished> unfinished) {
+        this(imported, unfinished, BaseDifference.NONE);
+    }
+
+    public EarlierOrders on(BaseDifference difference) {
+        return new EarlierOrders(imported, unfinished, difference);
+    }
 
     /**
      * @param change as namespace/name
