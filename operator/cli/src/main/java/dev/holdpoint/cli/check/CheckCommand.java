@@ -79,7 +79,7 @@ public final class CheckCommand implements Callable<Integer> {
                 VerdictJson.of(
                         model.verdict(),
                         model.quorum(),
-                        EffectCounts.of(model.seen().plan()));
+                        EffectCounts.of(model.seen().predicted()));
             case sarif -> SarifJson.of(model.verdict(), input.place(), version());
         };
         if (output != Output.text) {

@@ -22,7 +22,7 @@ public final class PlanCheck {
             return VerdictJson.of(
                     model.verdict(),
                     model.quorum(),
-                    EffectCounts.of(model.seen().plan()));
+                    EffectCounts.of(model.seen().predicted()));
         } catch (PlanOptions.BadInput e) {
             // A parser's message could quote the file.
             throw new UserError(

@@ -23,7 +23,7 @@ final class VerdictText {
         StringBuilder out = new StringBuilder();
         String headline = Sentences.headline(model);
         out.append(paint(headline, headlineColour(model))).append('\n');
-        Sentences.summary(model.seen().plan())
+        Sentences.summary(model.seen().predicted())
                 .ifPresent(summary -> out.append(summary).append('\n'));
         out.append(plain(model.place().strip())).append('\n');
         model.notes()

@@ -88,7 +88,8 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
         TypeFacts facts = new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules())
                 .catalog(policies())
                 .facts(Address.type(address), address);
-        if (!EffectivePolicies.guard(name(), guard.getSpec()).covers(address, facts)) {
+        // A guard may cover a CloudFormation stack through a resource in its template.
+if (!facts.type().equals(Address.TEMPLATE_STACK) && !EffectivePolicies.guard(name(), guard.getSpec()).covers(address, facts)) {
             throw new UserError(
                     Exit.BAD_INPUT,
                     "the guard " + name() + " does not cover " + address

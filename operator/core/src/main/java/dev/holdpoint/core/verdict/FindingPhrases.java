@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict;
 
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.PlannedAction;
 import java.util.Collection;
 import java.util.List;
@@ -46,12 +47,14 @@ public final class FindingPhrases {
         String because = causes.isEmpty()
                 ? (action.isTainted() ? " because it is tainted" : "")
                 : " because " + quotedList(causes) + (causes.size() == 1 ? " changes" : " change");
-        return switch (action.effect()) {
-            case REPLACE_DESTROY_FIRST -> "Will be replaced (destroyed, then created)" + because + ".";
-            case REPLACE_CREATE_FIRST -> "Will be replaced (created, then destroyed)" + because + ".";
-            case DELETE -> "Will be destroyed.";
+        String will = action.reason().equals(PlannedAction.UNDECIDED) ? "May" : "Will";
+return switch (action.effect()) {
+            case REPLACE_DESTROY_FIRST -> will + " be replaced (destroyed, then created)" + because + ".";
+            case REPLACE_CREATE_FIRST -> will + " be replaced (created, then destroyed)" + because + ".";
+            case DELETE -> will + " be destroyed.";
             case DEPOSED_DELETE -> "Its deposed object, left over from an earlier replacement, will be destroyed.";
-            case FORGET -> "Will leave the state and keep running, unmanaged.";
+            case FORGET -> Address.stack(action.address()).isPresent()
+? will + (causes.isEmpty() ? " leave its CloudFormation stack and keep" : " be replaced by a new, empty resource" + because + "; the old one keeps") + " running, unmanaged." : "Will leave the state and keep running, unmanaged.";
             case CREATE -> "Will be created.";
             case UPDATE -> "Will be updated in place.";
             case IMPORT -> "Will be imported.";

@@ -61,7 +61,7 @@ public final class CatalogFiles {
                 Set.copyOf(lines.keySet()),
                 type -> read.computeIfAbsent(type, one -> facts(one, lines.get(one))),
                 NestedJson::parse,
-                NestedYaml::parse);
+                NestedYaml::parse).withCloudFormation(new CloudFormationFormat(lines.keySet()));
     }
 
     private static TypeFacts facts(String type, String json) {

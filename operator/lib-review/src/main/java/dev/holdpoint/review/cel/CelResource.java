@@ -1,5 +1,6 @@
 package dev.holdpoint.review.cel;
 
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import com.google.protobuf.NullValue;
 import dev.cel.runtime.CelAttribute.Qualifier;
 import dev.cel.runtime.CelAttributePattern;
@@ -27,11 +28,12 @@ record CelResource(Map<String, Object> variables, List<CelAttributePattern> unkn
     private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
 
     static CelResource of(ClassifiedChange one, boolean production) {
-        PlannedAction action = one.action();
+        PlannedAction action = one.whole();
         List<CelAttributePattern> unknown = new ArrayList<>();
         Map<String, Object> resource = new HashMap<>();
         resource.put("address", action.address());
-        resource.put("type", action.type());
+        // A rule on a Terraform type reads attributes that a template's resource does not have.
+resource.put("type", one.member().map(TemplateRole.Member::type).orElse(action.type()));
         resource.put("effect", action.effect().word());
         resource.put("importing", action.importing());
         resource.put("moves", action.moves());

@@ -243,7 +243,7 @@ public final class PlanDerivation implements Derivation {
     }
 
     private Derived write(CheckInput seen, Verdict raw, Evidence evidence, Set<String> given, String place) {
-        Plan masking = BundleEvidence.masking(seen.plan(), SecretParts.ofGiven(given));
+        Plan masking = BundleEvidence.masking(seen.predicted(), SecretParts.ofGiven(given));
         Redactor redactor = Redactor.of(seen, masking);
         redactor.showInPart(EncodedDiffs.of(evidence, masking, formats, catalog));
         Verdict verdict = redactor.verdict(raw);
@@ -292,7 +292,7 @@ public final class PlanDerivation implements Derivation {
                 Review.published(model.on(evidence.settings().stack().getSpec()));
 
         review.completeDiff().ifPresent(diff -> attachments.put(CompleteDiff.FILE, diff));
-        EffectCounts counts = EffectCounts.of(seen.plan());
+        EffectCounts counts = EffectCounts.of(seen.predicted());
         return new Derived(
                 verdict,
                 quorum,
@@ -316,7 +316,7 @@ public final class PlanDerivation implements Derivation {
     }
 
     private static Derived withoutValues(ValuelessReview review, Quorum quorum) {
-        EffectCounts counts = EffectCounts.of(review.model().seen().plan());
+        EffectCounts counts = EffectCounts.of(review.model().seen().predicted());
         return new Derived(
                 review.verdict(),
                 quorum,

@@ -1,5 +1,6 @@
 package dev.holdpoint.review.engine;
 
+import dev.holdpoint.core.verdict.template.TemplateSources;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.holdpoint.core.plan.Address;
@@ -52,7 +53,7 @@ final class ChangeJson {
         JsonSource.demand(!body.actions.isEmpty(), "a change has no actions");
         // Rules know a thing by its type, and people by its address.
         JsonSource.demand(
-                !mode.equals("managed") || Address.type(address).equals(type),
+                !mode.equals("managed") || (Address.type(address).equals(type) && Address.stack(address).isEmpty()),
                 "a change has another type than its address says");
         body.tell(secrets);
         JsonSource.demand(
@@ -101,12 +102,16 @@ final class ChangeJson {
                 !body.importing.isEmpty() && !successor,
                 reason,
                 idle || successor ? Value.nothing() : body.old(),
-                (idle && !type.equals(PlannedAction.ROUTE)) || (split && !successor) ? Value.nothing() : body.now(),
+                (idle && !isNeededUnchanged()) || (split && !successor) ? Value.nothing() : body.now(),
                 body.causes(),
                 successor ? Value.nothing() : body.importId());
     }
 
-    /** The {@code change} object, which outputs have too. */
+    private boolean isNeededUnchanged() throws IOException {
+return type.equals(PlannedAction.ROUTE) || (TemplateSources.isObject(type) && TemplateSources.hasDigestKey(body.now()));
+}
+
+/** The {@code change} object, which outputs have too. */
     static final class Body {
         private final List<String> actions = new ArrayList<>();
         private final List<List<String>> replacePaths = new ArrayList<>();

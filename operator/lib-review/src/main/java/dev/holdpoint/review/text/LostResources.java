@@ -1,5 +1,8 @@
 package dev.holdpoint.review.text;
 
+import dev.holdpoint.core.verdict.template.TemplateRole;
+import dev.holdpoint.core.plan.Value;
+import java.util.stream.Stream;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
@@ -77,7 +80,7 @@ final class LostResources {
     }
 
     private String name(ClassifiedChange one) {
-        List<String> names = CloudName.of(one, redactor).stream()
+        List<String> names = Stream.concat(one.member().map(TemplateRole.Member::path).filter(path -> !path.isEmpty()).map(Value.Text::new).stream(), CloudName.of(one, redactor).stream())
                 .map(value -> MarkdownText.code(redactor.show(value, 80)))
                 .toList();
         return names.isEmpty() ? "" : " (" + String.join(", ", names) + ")";

@@ -1,5 +1,6 @@
 package dev.holdpoint.review.text;
 
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -57,7 +58,7 @@ public final class PlanSummary {
             }
             json.writeEndArray();
             json.writeStringField("tier", Sentences.word(model.verdict().tier().name()));
-            VerdictJson.counts(json, EffectCounts.of(model.plan()));
+            VerdictJson.counts(json, EffectCounts.of(model.seen().predicted()));
             if (changes) {
                 json.writeArrayFieldStart("changes");
                 for (ClassifiedChange one : model.seen().classified()) {
@@ -128,6 +129,10 @@ public final class PlanSummary {
         }
         json.writeStringField("type", MarkdownText.line(redactor.name(action.type())));
         json.writeStringField("effect", action.effect().word());
+if (one.role() instanceof TemplateRole.Member member) {
+json.writeBooleanField("predicted", true);
+json.writeStringField("constructPath", safe(member.path(), model));
+}
         json.writeStringField("holds", one.facts().known() ? one.facts().holds().word() : "unknown");
         Attributes attributes = Attributes.of(action, redactor);
         json.writeArrayFieldStart("attributes");

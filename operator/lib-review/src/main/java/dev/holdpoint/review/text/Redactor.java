@@ -1,5 +1,7 @@
 package dev.holdpoint.review.text;
 
+import java.util.Arrays;
+import dev.holdpoint.core.verdict.template.StackParameters;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Marks;
@@ -68,6 +70,7 @@ public final class Redactor {
     private final Map<String, Set<String>> shortOnes = new HashMap<>();
 
     private final SchemaNames schema;
+private Set<String> templateNames = Set.of();
     private Map<PlannedAction, Map<String, EncodedDocument.Sides>> inPart = Map.of();
 
     private Redactor(Catalog documents, Plan plan, Taint taint) {
@@ -78,13 +81,15 @@ public final class Redactor {
 
     /** For the plan of a verdict, with the secrets and addresses of its state. */
     public static Redactor of(CheckInput seen) {
-        return of(seen, seen.plan());
+        return of(seen, seen.predicted());
     }
 
     /** @param plan the verdict's plan, with more secrets to mask */
     public static Redactor of(CheckInput seen, Plan plan) {
         Set<String> written = seen.source().map(StackSource::literals).orElse(Set.of());
-        return of(seen.terms().catalog(), plan, seen.secrets(), seen.known(), written);
+        Redactor redactor = of(seen.terms().catalog(), plan, seen.secrets(), seen.known(), written, TemplateText.deployed(seen));
+redactor.templateNames = TemplateText.names(seen);
+return redactor;
     }
 
     /**
@@ -95,13 +100,14 @@ public final class Redactor {
      * @param registered addresses of the registered state: their instance keys may be shown
      */
     public static Redactor of(Catalog documents, Plan plan, Set<String> secrets, Set<String> registered) {
-        return of(documents, plan, secrets, registered, Set.of());
+        return of(documents, plan, secrets, registered, Set.of(), Set.of());
     }
 
     private static Redactor of(
-            Catalog documents, Plan plan, Set<String> secrets, Set<String> registered, Set<String> written) {
+            Catalog documents, Plan plan, Set<String> secrets, Set<String> registered, Set<String> written, Set<String> inTemplates) {
         Set<String> all = new HashSet<>(plan.words().secrets());
         all.addAll(secrets);
+all.addAll(StackParameters.secrets(plan, documents));
         Stream.concat(plan.actions().stream(), plan.drift().stream()).forEach(action -> {
             all.addAll(Marks.replacedSecrets(action.before(), action.after()));
             all.addAll(HiddenFields.of(documents, action));
@@ -127,6 +133,7 @@ public final class Redactor {
         }
         plan.actions().forEach(redactor::noteShownKeys);
         changed.addAll(plan.prior());
+changed.addAll(inTemplates);
         // The longest first, so that hidden keys are counted in the same order each time.
         changed.stream()
                 .filter(address -> address.contains("[\""))
@@ -215,7 +222,7 @@ public final class Redactor {
 
     /** An address. Its names are in Git, so they are never masked. Only the instance keys in {@link PublicKeys} are shown. */
     public String address(String address) {
-        return Address.withKeys(address, this::key);
+        return TemplateText.withLogicalId(Address.withKeys(address, this::key), id -> Patterns.withoutShapes(taint.scrub(id)));
     }
 
     private String key(String key) {
@@ -290,7 +297,11 @@ public final class Redactor {
 
     /** Any string of the plan, without what is secret in it. */
     public String string(String text) {
-        return taint.scrub(Patterns.scrub(taint.scrub(text)));
+        if (templateNames.contains(text)) {
+// AWS::SecretsManager::Secret has the shape of an assignment to a secret.
+return Arrays.stream(taint.scrub(text).split("::", -1)).map(Patterns::withoutShapes).collect(Collectors.joining("::"));
+}
+return taint.scrub(Patterns.scrub(taint.scrub(text)));
     }
 
     /** An identifier of a cloud resource. The IDs of RDS look random and are no secret, so only a mark hides them. */

@@ -144,7 +144,7 @@ public final class Review {
 
     private void head() {
         page.add("## " + MarkdownText.words(Sentences.headline(model), 1_000) + "\n\n");
-        Sentences.summary(model.plan())
+        Sentences.summary(model.seen().predicted())
                 .map(summary -> model.seen().onlyRefreshes()
                         ? "Refresh only: the state accepts the changes made outside Holdpoint."
                         : summary)

@@ -68,9 +68,9 @@ public record ReviewModel(
                 seen, verdict, quorum, standing, redactor, subject, place, remarks, forgeReviews, advice, true);
     }
 
-    /** The remarks, and notes on guard entries that match nothing. */
+    /** The remarks, and notes on predicted effects and on guard entries that match nothing. */
     public List<String> notes() {
-        return Stream.concat(unmatchedGuards().stream(), remarks.stream()).toList();
+        return Stream.of(TemplateText.notes(seen), unmatchedGuards(), remarks).flatMap(List::stream).toList();
     }
 
     /** One note for each guard with entries that match no resource. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.review.text;
 
+import java.util.HashSet;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
@@ -28,9 +29,8 @@ public record ValuelessReview(ReviewModel model, List<String> reads) {
     /** The verdict, with each rule's fixed explanation in place of what it saw. */
     public Verdict verdict() {
         Map<String, String> addresses = new HashMap<>();
-        Set<String> known = model.seen().known();
-        model.plan()
-                .actions()
+        Set<String> known = known();
+        model.seen().predicted().actions()
                 .forEach(it -> addresses.put(model.redactor().address(it.address()), address(it.address(), known)));
         List<Finding> findings = model.verdict().findings().stream()
                 .filter(it -> it.severity() != Severity.NOTE)
@@ -52,20 +52,26 @@ public record ValuelessReview(ReviewModel model, List<String> reads) {
                 : new Verdict.Humans(model.verdict().tier(), findings);
     }
 
-    /** A new instance key may be a value that was read. */
+    private Set<String> known() {
+Set<String> known = new HashSet<>(model.seen().known());
+TemplateText.deployed(model.seen()).stream().filter(it -> Address.stack(it).filter(model.seen().known()::contains).isPresent()).forEach(known::add);
+return known;
+}
+
+/** A new instance key or logical id may be a value that was read. */
     private String address(String address, Set<String> known) {
         return Excerpt.marked(
                 MarkdownText.line(
                         known.contains(address)
                                 ? model.redactor().address(address)
-                                : Address.withKeys(address, key -> "(withheld)")),
+                                : TemplateText.withLogicalId(Address.withKeys(address, key -> "(withheld)"), id -> "(withheld)")),
                 LONGEST_LINE);
     }
 
     /** {@code REVIEW.md}, with the parts that {@link ReviewParts} expects. */
     public String markdown() {
         return "## " + MarkdownText.words(Sentences.headline(model), LONGEST_LINE) + "\n\n"
-                + Sentences.summary(model.plan())
+                + Sentences.summary(model.seen().predicted())
                         .map(summary -> "**" + summary + "**\n\n")
                         .orElse("")
                 + MarkdownText.words(model.place().strip(), LONGEST_LINE) + "\n"
@@ -88,7 +94,7 @@ public record ValuelessReview(ReviewModel model, List<String> reads) {
     }
 
     private String diff() {
-        Set<String> known = model.seen().known();
+        Set<String> known = known();
         List<ClassifiedChange> all = model.seen().classified();
         return "  # Values are withheld until the draft is marked ready, because "
                 + Excerpt.marked(MarkdownText.line(model.redactor().ownSentence(reads.getFirst())), LONGEST_LINE)

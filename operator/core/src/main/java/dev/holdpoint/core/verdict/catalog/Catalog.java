@@ -25,13 +25,10 @@ public final class Catalog {
     private final List<Addition> additions;
     private final Function<String, Optional<Value>> documents;
     private final Function<String, Optional<Value>> templates;
+private final TemplateFormat cloudFormation;
 
-    private Catalog(
-            Set<String> types,
-            Function<String, TypeFacts> known,
-            List<Addition> additions,
-            Function<String, Optional<Value>> documents,
-            Function<String, Optional<Value>> templates) {
+private Catalog(Set<String> types, Function<String, TypeFacts> known, List<Addition> additions, Function<String, Optional<Value>> documents, Function<String, Optional<Value>> templates, TemplateFormat cloudFormation) {
+this.cloudFormation = cloudFormation;
         this.documents = documents;
         this.templates = templates;
         this.types = types;
@@ -76,7 +73,7 @@ public final class Catalog {
             Function<String, TypeFacts> known,
             Function<String, Optional<Value>> documents,
             Function<String, Optional<Value>> templates) {
-        return new Catalog(types, known, List.of(), documents, templates);
+        return new Catalog(types, known, List.of(), documents, templates, TemplateFormat.NONE);
     }
 
     /** With what policies add. An addition that names neither type nor address covers nothing. */
@@ -87,12 +84,12 @@ public final class Catalog {
                 all.add(new Addition(addend, addend.pattern()));
             }
         }
-        return new Catalog(types, known, all, documents, templates);
+        return new Catalog(types, known, all, documents, templates, cloudFormation);
     }
 
     /** The same for one judgement, in which each document is read once however many rules ask for it. */
     public Catalog readingOnce() {
-        return new Catalog(types, known, additions, new ReadOnce(documents), new ReadOnce(templates));
+        return new Catalog(types, known, additions, new ReadOnce(documents), new ReadOnce(templates), cloudFormation);
     }
 
     /** What is known of a thing of this type at this address. */
@@ -143,4 +140,9 @@ public final class Catalog {
     public Set<String> types() {
         return types;
     }
+
+/** The same with CloudFormation's syntax and types. */
+public Catalog withCloudFormation(TemplateFormat format) { return new Catalog(types, known, additions, documents, templates, format); }
+
+public TemplateFormat cloudFormation() { return cloudFormation; }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
@@ -54,10 +55,10 @@ final class ActsLater implements Check {
 
     @Override
     public List<Finding> judge(CheckInput seen) {
-        List<Finding> found = new ArrayList<>();
+        List<Finding> found = new ArrayList<>(TemplateFindings.in(seen));
         ComparisonBudget effort = new ComparisonBudget(seen.classified().size());
         for (ClassifiedChange one : seen.arriving()) {
-            List<String> armed = isForNewResource(seen, one)
+            List<String> armed = isForNewResource(seen, one) || one.stack().filter(TemplateRole.Stack::expanded).isPresent()
                     ? List.of()
                     : armed(seen, effort, one).entrySet().stream()
                             .filter(acts -> !(acts.getValue().equals(Exposed.UNKNOWN)

@@ -1,5 +1,7 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.verdict.template.TemplateRole;
+import dev.holdpoint.core.verdict.template.StackExpansion;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Difference;
 import dev.holdpoint.core.plan.Effect;
@@ -70,7 +72,7 @@ final class Adopts implements Check {
         List<ClassifiedChange> writing = seen.classified().stream()
                 .filter(one -> one.action().effect() == Effect.CREATE
                         && (one.facts().traits().overwrites() || isToldTo(seen, one))
-                        && !ReferenceTarget.isOfNew(seen, one))
+                        && !(one.role() instanceof TemplateRole.Upload) && !ReferenceTarget.isOfNew(seen, one))
                 .toList();
         writing.stream().filter(Adopts::isOfRights).forEach(one -> found.add(taken(one)));
         writing.stream().filter(one -> leadsElsewhere(seen, one)).forEach(one -> found.add(led(one)));
@@ -186,7 +188,7 @@ final class Adopts implements Check {
         }
         List<String> kept = KeptByProvider.alone(
                 one.action().before().bare(), one.action().after().bare());
-        boolean unchanged = changesNothing(one.action());
+        boolean unchanged = changesNothing(one) && (one.stack().isEmpty() || effect == Effect.IMPORT || !kept.isEmpty() || seen.terms().maintenance());
         String saw = !unchanged
                 ? "will be imported and updated in the same plan."
                 : "will be imported unchanged."
@@ -200,7 +202,11 @@ final class Adopts implements Check {
     }
 
     /** Whether an import leaves the resource as it is in the cloud. */
-    static boolean changesNothing(PlannedAction action) {
+    static boolean changesNothing(ClassifiedChange one) {
+PlannedAction action = one.action();
+if (one.role() instanceof TemplateRole.Stack stack && stack.expanded()) {
+return action.effect() == Effect.UPDATE && stack.changes() == 0 && StackExpansion.isCosmetic(action);
+}
         return action.effect() == Effect.IMPORT
                 || (action.effect() == Effect.UPDATE
                         && !KeptByProvider.alone(

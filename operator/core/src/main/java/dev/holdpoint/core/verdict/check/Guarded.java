@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.text.CommandText;
@@ -25,7 +26,7 @@ final class Guarded implements Check {
     static final Rule RULE = new Rule(
             "guarded",
             "a resource under a DeletionGuard is destroyed, replaced, removed from the state, moved or imported,"
-                    + " or loses a protection, a column or a volume",
+                    + " or loses a protection, a column or a volume; or a CloudFormation update has unknown effects",
             "refuse; ask, critical, if the guard was lifted for exactly this address before the change was opened. With `maintenance`, a move within one type and an import that changes nothing need no lift, if the same guards cover the resource afterwards and neither address has a lift",
             "A signed guard protects this resource. Lifting a guard and destroying the resource are always"
                     + " separate steps.");
@@ -66,10 +67,11 @@ final class Guarded implements Check {
         if (!seen.terms().maintenance()) {
             return false;
         }
-        Set<LiftScope.Kind> effects = new LiftMatches(seen, one).effects();
+        if (one.role() instanceof TemplateRole.Upload) { return true; }
+Set<LiftScope.Kind> effects = new LiftMatches(seen, one).effects();
         return (effects.equals(Set.of(LiftScope.Kind.MOVE))
-                        || (effects.equals(Set.of(LiftScope.Kind.IMPORT)) && Adopts.changesNothing(one.action())))
-                && liens.staysGuarded(one.action());
+                        || (effects.equals(Set.of(LiftScope.Kind.IMPORT)) && Adopts.changesNothing(one)))
+                && liens.staysGuarded(one);
     }
 
     private static Finding finding(CheckInput seen, ClassifiedChange one, String harm, GuardMatches.Lien lien) {
@@ -131,7 +133,7 @@ final class Guarded implements Check {
 
     private static Optional<String> harm(ClassifiedChange one) {
         if (one.action().effect() == Effect.FORGET) {
-            return Optional.of("remove it from the state");
+            return Optional.of("remove it from " + (one.member().isPresent() ? "its CloudFormation stack" : "the state"));
         }
         return harmToTheResource(one)
                 .or(() -> one.action().moves() ? Optional.of("move it to another address") : Optional.empty());
@@ -146,7 +148,9 @@ final class Guarded implements Check {
         if (action.effect().isLoss() && action.effect() != Effect.FORGET && (!one.renewed() || one.renamed())) {
             return Optional.of(action.effect().word() + " it");
         }
-        if (action.importing()) {
+        Optional<String> unpredictable = one.stack().flatMap(TemplateRole.Stack::unpredictable);
+if (unpredictable.isPresent()) { return unpredictable; }
+if (action.importing()) {
             return Optional.of("import it");
         }
         List<LoweredProtection> lowered = LoweredProtection.in(one);

@@ -32,7 +32,7 @@ final class LargeRemoval {
         List<ClassifiedChange> lost = MassDestruction.counted(seen);
         FindingDraft refusal = MassDestruction.RULE.refuse(Tier.CRITICAL);
         // Imports in the same plan must not make the stack look larger.
-        long half = (seen.plan().managedCount()
+        long half = (seen.predicted().managedCount()
                         - seen.plan().actions().stream()
                                 .filter(PlannedAction::importing)
                                 .count())
@@ -77,7 +77,7 @@ final class LargeRemoval {
     }
 
     private static boolean isExplained(CheckInput seen, EditedBlocks edits, PlannedAction action) {
-        return action.isTainted()
+        return action.isTainted() || Address.stack(action.address()).map(Address::configured).filter(stack -> edits.values().contains(stack) || edits.instances().contains(stack)).isPresent()
                 || PartlyApplied.removesLeftover(seen, action)
                 || (action.effect().isReplace() ? edits.values() : edits.instances())
                         .contains(Address.configured(action.stateAddress()));

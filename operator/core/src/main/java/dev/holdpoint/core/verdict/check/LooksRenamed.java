@@ -30,13 +30,13 @@ final class LooksRenamed implements Check {
     public List<Finding> judge(CheckInput seen) {
         Map<Value, ClassifiedChange> created = new HashMap<>();
         for (ClassifiedChange one : seen.classified()) {
-            if (one.action().effect() == Effect.CREATE) {
+            if (one.action().effect() == Effect.CREATE && one.member().isEmpty()) {
                 ResourceName.of(one, one.action().after()).ifPresent(name -> created.putIfAbsent(name, one));
             }
         }
         List<Finding> found = new ArrayList<>();
         for (ClassifiedChange gone : seen.lost()) {
-            if (gone.action().effect() == Effect.DELETE) {
+            if (gone.action().effect() == Effect.DELETE && gone.member().isEmpty()) {
                 ResourceName.of(gone, gone.action().before())
                         .map(created::get)
                         .ifPresent(made -> found.add(finding(gone, made)));

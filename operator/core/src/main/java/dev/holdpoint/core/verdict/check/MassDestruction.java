@@ -99,7 +99,7 @@ final class MassDestruction implements Check {
         EffectivePolicy.MassDestroy limit = seen.terms().massDestroy();
         long most = limit.count();
         for (EffectivePolicy.Share share : limit.shares()) {
-            long byShare = (long) share.percent() * seen.plan().managedCount() / 100;
+            long byShare = (long) share.percent() * seen.predicted().managedCount() / 100;
             most = Math.min(most, Math.max(share.minimum() - 1, byShare));
         }
         return Math.max(1, most);
@@ -111,7 +111,7 @@ final class MassDestruction implements Check {
                 .filter(one -> one.action().effect() == Effect.DELETE
                         && one.action().reason().isEmpty())
                 .count();
-        int all = Math.max(1, seen.plan().managedCount());
+        int all = Math.max(1, seen.predicted().managedCount());
         long forgotten = lost.stream()
                 .filter(one -> one.action().effect() == Effect.FORGET)
                 .count();

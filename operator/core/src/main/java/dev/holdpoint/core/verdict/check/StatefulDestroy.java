@@ -204,7 +204,7 @@ final class StatefulDestroy implements Check {
                 .saw(effect(one) + (forgotten ? "" : wayBack(one.facts().restore())))
                 .because(forgotten ? "Later plans and guards no longer cover it." : RULE.why())
                 .requester(
-                        first,
+                        one.member().isPresent() ? TemplateFindings.revert(one.action()) : first,
                         "To migrate the data, create the new resource in one change, copy and verify the data, and remove the old one in a later change.",
                         seen.terms().maintenance() ? LiftRequests.advice(seen) : last);
     }

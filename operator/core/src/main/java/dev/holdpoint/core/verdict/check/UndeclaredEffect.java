@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.check;
 
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
@@ -49,7 +50,7 @@ final class UndeclaredEffect implements Check {
         for (ClassifiedChange one : seen.classified()) {
             for (Intent.Kind kind : kinds(one)) {
                 all.merge(kind, 1, Integer::sum);
-                if (!covered(one, kind, intent, left)) {
+                if (!covered(seen, one, kind, intent, left)) {
                     outside.computeIfAbsent(kind, k -> new TreeSet<>())
                             .add(one.action().address());
                 }
@@ -95,8 +96,10 @@ final class UndeclaredEffect implements Check {
                                         + "`, or with this in `intent.effects`: `" + effects + "`.");
     }
 
-    private static boolean covered(ClassifiedChange one, Intent.Kind kind, Intent intent, Map<String, Integer> left) {
-        // The replacement of a versioned type counts as an update.
+    private static boolean covered(CheckInput seen, ClassifiedChange one, Intent.Kind kind, Intent intent, Map<String, Integer> left) {
+        // The template's resources are declared instead.
+if (kind == Intent.Kind.UPDATE && seen.terms().maintenance() && (one.role() instanceof TemplateRole.Upload || one.stack().filter(stack -> stack.changes() > 0).isPresent())) { return true; }
+// The replacement of a versioned type counts as an update.
         if (intent.requests(one.action()) && (kind == Intent.Kind.REPLACE || kind == Intent.Kind.UPDATE)) {
             return true;
         }

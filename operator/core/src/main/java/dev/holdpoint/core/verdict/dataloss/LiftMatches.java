@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.dataloss;
 
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.ResourceIdentity;
@@ -29,6 +30,7 @@ public record LiftMatches(CheckInput seen, ClassifiedChange one) {
             LoweredProtection.in(one)
                     .forEach(
                             it -> effects.add(it.ofContents() ? LiftScope.Kind.DELETE_DATA : LiftScope.Kind.UNPROTECT));
+one.stack().flatMap(TemplateRole.Stack::unpredictable).ifPresent(any -> effects.add(LiftScope.Kind.DELETE_DATA));
         }
         if (action.importing()) {
             effects.add(LiftScope.Kind.IMPORT);
@@ -39,8 +41,9 @@ public record LiftMatches(CheckInput seen, ClassifiedChange one) {
         return effects;
     }
 
-    public Optional<ResourceIdentity> identity() {
-        PlannedAction action = one.action();
+    /** A template's resource has the identity of its stack, within which the lift's address names it. */
+public Optional<ResourceIdentity> identity() {
+PlannedAction action = one.member().map(TemplateRole.Member::stack).orElse(one.action());
         // A plan has no values for a resource that only moves.
         return action.before().isEmpty()
                         && action.effect() != Effect.DEPOSED_DELETE

@@ -52,11 +52,11 @@ public record RecoveryNeeds(List<DataResource> resources, Set<String> destroyed)
         return resources.isEmpty() ? NONE : new RecoveryNeeds(resources, destroyed);
     }
 
-    /** Empty where signed backup records decide: without the opt-in, for other types, and if the resource keeps running. */
+    /** Empty where signed backup records decide: without the opt-in, for other types, inside templates, and if the resource keeps running. */
     public static Optional<Lookup> lookup(CheckInput seen, ClassifiedChange one, Set<String> destroyed) {
         return seen.terms()
                 .recovery()
-                .filter(terms -> one.action().effect() != Effect.FORGET)
+                .filter(terms -> one.action().effect() != Effect.FORGET && one.member().isEmpty())
                 .flatMap(terms ->
                         DataKind.ofType(one.action().type()).map(kind -> identify(kind, one, terms, destroyed)));
     }

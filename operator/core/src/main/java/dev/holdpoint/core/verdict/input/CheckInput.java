@@ -25,7 +25,7 @@ import java.util.Set;
  * The complete input of the verdict's checks.
  *
  * @param plan the plan to judge
- * @param classified the plan's effective actions with their catalog facts, in plan order
+ * @param classified the plan's effective actions with their catalog facts, in plan order, and those predicted from templates
  * @param terms the settings in force
  * @param registered the stack's stored state
  * @param contents the rest of the plan file; empty if only the JSON is available
@@ -60,10 +60,7 @@ public record CheckInput(
 
     /** A case of a plan under terms, with nothing else known yet. */
     public static CheckInput of(Plan plan, EffectivePolicy terms) {
-        List<ClassifiedChange> classified = plan.effective().stream()
-                .map(action -> Manifests.read(terms.catalog(), action))
-                .map(action -> ParsedResource.weigh(terms.catalog(), action))
-                .toList();
+        List<ClassifiedChange> classified = Classification.of(plan, terms);
         return new CheckInput(
                 plan,
                 classified,
@@ -145,7 +142,10 @@ public record CheckInput(
                 plan, classified, terms, registered, contents, source, quiet, madeOn, intent, scan, own, made, facts);
     }
 
-    /** Whether the change requests a plan that only updates the state. */
+    /** The plan with the actions predicted from templates: for counts and display, never for comparison with a state or plan file. */
+public Plan predicted() { return Classification.withPredictions(plan, classified); }
+
+/** Whether the change requests a plan that only updates the state. */
     public boolean onlyRefreshes() {
         return background.scope().refresh() == PlanScope.Refresh.ONLY;
     }

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.input;
 
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.PlannedAction;
 import java.time.Duration;
 import java.util.Set;
@@ -32,6 +33,6 @@ public record DataWaiver(String reason, boolean waited) {
     /** An imported resource may be production data that another stack has forgotten. */
     public static boolean mustWait(CheckInput seen, PlannedAction action) {
         return !isTransient(action.type())
-                && (seen.terms().production() || seen.background().orders().mayHaveImported(action.type()));
+                && (seen.terms().production() || seen.background().orders().mayHaveImported(Address.stack(action.address()).map(Address::type).orElse(action.type())));
     }
 }

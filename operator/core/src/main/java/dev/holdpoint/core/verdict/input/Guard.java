@@ -1,5 +1,6 @@
 package dev.holdpoint.core.verdict.input;
 
+import java.util.Collection;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.catalog.Holds;
@@ -41,8 +42,23 @@ public record Guard(
         return new Guard(name, this.addresses, types, holds, addresses);
     }
 
-    /** Whether the thing at this address is covered. */
-    public boolean covers(String address, TypeFacts facts) {
+    /** Whether the resource is covered. A guard on a CloudFormation stack covers those of its resources that may store data. */
+public boolean covers(String address, TypeFacts facts) {
+return names(address, facts) || ((!facts.known() || facts.holds().stateful()) && Address.stack(address).filter(this::namesStack).isPresent());
+}
+
+private boolean namesStack(String address) {
+return holds.contains(Holds.DATA) || addresses.stream().anyMatch(pattern -> fitsAddress(pattern, address)) || types.stream().anyMatch(pattern -> fits(pattern, Address.TEMPLATE_STACK));
+}
+
+/** Whether an entry of {@link #addresses} or {@link #types} may match a resource in the template of one of these resources. */
+public static boolean mayBeInTemplate(String entry, Collection<String> addresses) {
+boolean type = entry.startsWith("aws_") && !entry.contains(".");
+return addresses.stream().filter(address -> Address.type(address).equals(Address.TEMPLATE_STACK))
+.anyMatch(stack -> type || entry.startsWith(stack + ".") || entry.startsWith(Address.configured(stack) + "."));
+}
+
+private boolean names(String address, TypeFacts facts) {
         return addresses.stream().anyMatch(pattern -> fitsAddress(pattern, address))
                 || types.stream().anyMatch(pattern -> fits(pattern, facts.type()))
                 || (facts.known()

@@ -1,0 +1,20 @@
+package dev.holdpoint.core.verdict.catalog;
+
+import java.util.Optional;
+import java.util.List;
+/**
+ * The facts about one CloudFormation resource type. A path joins property names with dots, and {@code *} is every item of a list.
+ *
+ * @param catalogType its name in addresses, guards and the catalog, such as {@code aws_sqs_queue}
+ * @param holds its content, if the catalog lacks the type
+ * @param names the properties that name a resource
+ * @param replaces paths whose change replaces the resource
+ * @param mayReplace paths for which that depends on the values; {@code *} alone is every property
+ * @param routine properties that neither grant access nor delete data
+ * @param deletesFirst whether a replacement deletes the old resource before it creates the new one
+ */
+public record TemplateType(String catalogType, Optional<Holds> holds, List<String> names, List<String> replaces, List<String> mayReplace, List<String> routine, boolean deletesFirst) {
+public TemplateType {
+names = List.copyOf(names); replaces = List.copyOf(replaces); mayReplace = List.copyOf(mayReplace); routine = List.copyOf(routine);
+}
+}
