@@ -2,6 +2,7 @@ package dev.holdpoint.settings;
 
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.text.Excerpt;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,11 @@ public final class AddressPatterns {
     private static final String KEY = "\\[(?:[0-9]++|\"(?:[^\"\\\\]|\\\\.)*+\")]";
     private static final String MODULES = "(?:module\\." + NAME + "(?:" + KEY + ")?\\.)*+";
 
-    private static final Pattern ADDRESS =
-            Pattern.compile(MODULES + "(?!(?:data|module)\\.)" + NAME + "\\." + NAME + "(?:" + KEY + ")?");
+    private static final String IN_TEMPLATE =
+            Address.TEMPLATE_STACK + "\\." + NAME + "(?:" + KEY + ")?\\." + NAME + "\\.[A-Za-z0-9]++";
+
+    private static final Pattern ADDRESS = Pattern.compile(
+            MODULES + "(?:(?!(?:data|module)\\.)" + NAME + "\\." + NAME + "(?:" + KEY + ")?|" + IN_TEMPLATE + ")");
     private static final Pattern MODULE = Pattern.compile("(?:" + MODULES + ")");
 
     /** A star stands for any characters, so only the characters around it can be checked; a quote may be left open. */

@@ -25,6 +25,8 @@ final class PlanInput {
     private static final Pattern FOR_PEOPLE = Pattern.compile(
             "will perform the following actions|used the selected providers|Refreshing state\\.\\.\\.|No changes\\.");
 
+    private static final Pattern TEMPLATE = Pattern.compile("(?m)^Resources:|\"Resources\" ?:");
+
     private PlanInput() {}
 
     /** @param name of the file, for messages */
@@ -52,6 +54,9 @@ final class PlanInput {
         if (head.contains("[command]") || head.contains("::debug::")) {
             return Optional.of("the wrapper of the setup-terraform or setup-opentofu action wrote log lines around the"
                     + " JSON. Set `terraform_wrapper: false` (or `tofu_wrapper: false`) in that step.");
+        }
+        if (TEMPLATE.matcher(head).find() && !head.contains("format_version")) {
+            return Optional.of("it is a CloudFormation template. Compare two with `holdpoint review OLD NEW`.");
         }
         return head.startsWith("{") ? otherJson(head, why) : otherText(head);
     }

@@ -54,6 +54,7 @@ public final class PlanOptions {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
     @Parameters(
+            index = "0",
             arity = "0..1",
             paramLabel = "PLAN.json",
             description = "output of show -json of a plan; - is standard input")
@@ -122,6 +123,11 @@ public final class PlanOptions {
 
     /** Reads everything and judges it. */
     ReviewModel judge() throws BadInput {
+        return judge(Optional.empty());
+    }
+
+    /** The same, where a second template or {@code cdk.out} folder may be given to compare the first with. */
+    ReviewModel judge(Optional<Path> proposed) throws BadInput {
         if (plan == null) {
             throw new BadInput(
                     "name a plan: the output of `terraform show -json` or `tofu show -json`, or - for standard"
@@ -146,7 +152,8 @@ public final class PlanOptions {
         if (closed.isPresent()) {
             terms = terms.closed(Calendars.words(closed.get()));
         }
-        CheckInput seen = CheckInput.of(readPlan(), terms);
+        CheckInput seen = CheckInput.of(
+                proposed.isPresent() ? TemplateComparison.plan(Path.of(plan), proposed.get()) : readPlan(), terms);
         if (state != null) {
             seen = seen.on(readState(), Optional.empty());
         }

@@ -9,23 +9,33 @@ import dev.holdpoint.review.text.PublishedPlan;
 import dev.holdpoint.review.text.Review;
 import dev.holdpoint.review.text.ReviewModel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code review PLAN.json}: the Markdown that a reviewer would get in the pull request. */
 @Command(
         mixinStandardHelpOptions = true,
-        description = "Prints the review of a plan as Markdown. Exit codes are those of check.")
+        description = "Prints the review of a plan, or of two templates, as Markdown. Exit codes are those of check.")
 public final class ReviewCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
     @Mixin
     private PlanOptions input;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NEW",
+            description = "a CloudFormation template or cdk.out folder; the first argument is then the deployed one")
+    private Path proposed;
 
     @Option(
             names = "-o",
@@ -47,14 +57,14 @@ public final class ReviewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ReviewModel model;
-        try {
-            model = input.judge();
-        } catch (PlanOptions.BadInput e) {
-            spec.commandLine().getErr().println(e.getMessage());
-            return Exit.BAD_INPUT;
-        }
         return UserError.reported(spec, () -> {
+            ReviewModel model;
+            try {
+                model = input.judge(Optional.ofNullable(proposed));
+            } catch (PlanOptions.BadInput e) {
+                spec.commandLine().getErr().println(e.getMessage());
+                return Exit.BAD_INPUT;
+            }
             spec.commandLine().getOut().print(text(model));
             spec.commandLine().getOut().flush();
             return CheckCommand.exit(model);

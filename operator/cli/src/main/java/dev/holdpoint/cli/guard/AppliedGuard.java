@@ -89,7 +89,8 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
                 .catalog(policies())
                 .facts(Address.type(address), address);
         // A guard may cover a CloudFormation stack through a resource in its template.
-if (!facts.type().equals(Address.TEMPLATE_STACK) && !EffectivePolicies.guard(name(), guard.getSpec()).covers(address, facts)) {
+        if (!facts.type().equals(Address.TEMPLATE_STACK)
+                && !EffectivePolicies.guard(name(), guard.getSpec()).covers(address, facts)) {
             throw new UserError(
                     Exit.BAD_INPUT,
                     "the guard " + name() + " does not cover " + address

@@ -20,6 +20,7 @@ import dev.holdpoint.cli.route.SigningPrompt;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.dataloss.DataKind;
 import dev.holdpoint.core.verdict.input.TestedBackup;
@@ -242,7 +243,9 @@ public final class GuardLiftCommand implements Callable<Integer> {
                 || Disposal.until(stack, user.clock().instant()).isPresent()) {
             return false;
         }
-        if (stack.recoveryPoints != null && DataKind.ofType(facts.type()).isPresent()) {
+        if (stack.recoveryPoints != null
+                && DataKind.ofType(facts.type()).isPresent()
+                && Address.stack(address).isEmpty()) {
             say("No backup record is needed: Holdpoint waits for a recovery point before it destroys " + address + ".");
             return false;
         }

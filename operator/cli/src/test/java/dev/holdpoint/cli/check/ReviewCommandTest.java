@@ -7,6 +7,7 @@ import dev.holdpoint.cli.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,5 +68,50 @@ class ReviewCommandTest {
         Cli cli = review(SamplePlans.file("one-update"), "-o", "json");
         assertThat(cli.exit()).isEqualTo(Exit.HUMANS);
         assertThat(cli.output()).startsWith("{").contains("holdpoint.dev/plan/v1", "terraform_data.service");
+    }
+
+    /** An assembly whose one stack has a queue with this logical id. */
+    private String assembly(String id) throws IOException {
+        Path out = Files.createDirectory(folder.resolve(id));
+        Files.writeString(out.resolve("manifest.json"), """
+    {"artifacts": {"Shop": {"type": "aws:cloudformation:stack", "environment": "aws://unknown-account/eu-west-1",
+      "properties": {"templateFile": "Shop.json"}}}}""");
+        Files.writeString(out.resolve("Shop.json"), """
+    {"Resources": {"ID": {"Type": "AWS::SQS::Queue", "Metadata": {"aws:cdk:path": "Shop/ID/Resource"}}}}""".replace("ID", id));
+        return out.toString();
+    }
+
+    @Test
+    void two_assemblies_or_two_templates_are_compared() throws IOException {
+        String old = assembly("Jobs");
+        Cli renamed = review(old, assembly("Tasks"));
+        Path yaml = Files.writeString(
+                folder.resolve("new.yaml"),
+                "\uFEFFResources:\r\n  Jobs:\r\n    Type: AWS::SQS::Queue\r\n    Properties: {DelaySeconds: 5}\r\n");
+
+        assertThat(renamed.exit()).isEqualTo(Exit.REFUSED);
+        assertThat(renamed.output()).contains("aws_cloudformation_stack.Shop.aws_sqs_queue.Jobs", "Shop/Jobs/Resource");
+        assertThat(review(old, old).output()).contains("No approval needed", "No changes.");
+        assertThat(review(old + "/Shop.json", yaml.toString()).output())
+                .contains("must approve", "0 to destroy", "DelaySeconds");
+    }
+
+    @Test
+    void a_comparison_of_other_files_says_what_to_give() throws IOException {
+        String old = assembly("Jobs");
+        String template = old + "/Shop.json";
+        Map.of(
+                        "two templates or two cdk.out",
+                        review(old, template),
+                        "cdk synth",
+                        review(old, folder.toString()),
+                        "has no Resources",
+                        review(template, SamplePlans.file("one-update")),
+                        "review OLD NEW",
+                        review(template))
+                .forEach((advice, cli) -> {
+                    assertThat(cli.exit()).isEqualTo(Exit.BAD_INPUT);
+                    assertThat(cli.output()).contains(advice);
+                });
     }
 }

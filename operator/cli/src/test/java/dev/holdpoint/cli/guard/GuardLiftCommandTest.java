@@ -42,12 +42,15 @@ final class GuardLiftCommandTest {
                 {"version": 4, "terraform_version": "1.11.4", "serial": 1, "lineage": "6f0c1c1e-9b0d-4c02-9a55-0d3f3a2f4b61", "outputs": {},
                  "resources": [{"mode": "managed", "type": "aws_db_instance", "name": "orders",
                   "provider": "provider[\\"registry.opentofu.org/hashicorp/aws\\"]",
-                  "instances": [{"index_key": "eu west", "attributes": {"id": "orders"}}]}]}""");
+                  "instances": [{"index_key": "eu west", "attributes": {"id": "orders"}}]},
+                  {"mode": "managed", "type": "aws_cloudformation_stack", "name": "shop",
+                   "instances": [{"index_key": "eu", "attributes": {"id": "shop"}}]}]}""");
         ben = new TestUser(folder.resolve("ben")).withKey(world.shop.keyFile("ben"), "id_ed25519");
         shop = new GuardedShop(
                         world,
                         new TestUser(folder.resolve("ada's home")).withKey(world.shop.keyFile("ada"), "id_ed25519"))
-                .install(world.shop.signed(world.shop.guard(1, "aws_db_instance.*"), "ada", "ben"));
+                .install(world.shop.signed(
+                        world.shop.guard(1, "aws_db_instance.*", "aws_cloudformation_stack.shop"), "ada", "ben"));
     }
 
     @AfterEach
@@ -162,5 +165,16 @@ final class GuardLiftCommandTest {
                                 "  stack:",
                                 "  - {address: '" + DATABASE + "', until: '2026-11-26T00:00:00Z'}\n  stack:"));
         assertBad("lifts that you have not signed", "y\n", GUARD, DATABASE);
+    }
+
+    @Test
+    void a_table_in_a_template_is_lifted_through_the_guard_on_its_stack() throws IOException {
+        String table = "aws_cloudformation_stack.shop[\"eu\"].aws_dynamodb_table.1Orders";
+
+        Cli first = shop.lift(
+                ANSWERS, Pasted.arguments(CommandText.lift(GUARD, table).orElseThrow(), "guard lift"));
+
+        assertThat(complete(first).output()).contains("The lift is in force");
+        assertThat(applied().getStatus().lifted).containsExactly(table);
     }
 }

@@ -102,7 +102,8 @@ final class GuardCoverage {
         Set<String> liftable = new HashSet<>(covered);
         Stream.ofNullable(spec.lifts)
                 .flatMap(List::stream)
-                .filter(lift -> (lift.resource != null && lift.effects != null) || Guard.mayBeInTemplate(lift.address + ".", managed))
+                .filter(lift -> (lift.resource != null && lift.effects != null)
+                        || Guard.mayBeInTemplate(lift.address + ".", managed))
                 .forEach(lift -> liftable.add(lift.address));
         return new Cover(
                 covered.size(),
@@ -149,7 +150,8 @@ final class GuardCoverage {
                 ? Stream.empty()
                 : spec.lifts.stream().map(lift -> lift.address).filter(address -> !covered.contains(address));
         return Stream.of(addresses, types, holds, lifts)
-                .flatMap(Function.identity()).filter(entry -> !Guard.mayBeInTemplate(entry, managed))
+                .flatMap(Function.identity())
+                .filter(entry -> !Guard.mayBeInTemplate(entry, managed))
                 .distinct()
                 .limit(MOST_NAMED)
                 .toList();

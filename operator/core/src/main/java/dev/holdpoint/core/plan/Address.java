@@ -1,8 +1,8 @@
 package dev.holdpoint.core.plan;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -13,9 +13,9 @@ import java.util.function.UnaryOperator;
  */
 public final class Address {
     /** The type whose template's resources have addresses below its own, as in {@code aws_cloudformation_stack.a.aws_sqs_queue.Jobs}. */
-public static final String TEMPLATE_STACK = "aws_cloudformation_stack";
+    public static final String TEMPLATE_STACK = "aws_cloudformation_stack";
 
-private static final String MODULE = "module.";
+    private static final String MODULE = "module.";
 
     private Address() {}
 
@@ -86,18 +86,22 @@ private static final String MODULE = "module.";
 
     /** The type of the managed thing at an address; empty where the address has none. */
     public static String type(String address) {
-return ownType(stack(address).map(stack -> address.substring(stack.length() + 1)).orElse(address));
-}
+        return ownType(stack(address)
+                .map(stack -> address.substring(stack.length() + 1))
+                .orElse(address));
+    }
 
-/** The address of the CloudFormation stack whose template has this resource; empty for any other resource. */
-public static Optional<String> stack(String address) {
-if (!address.contains(TEMPLATE_STACK) || !ownType(address).equals(TEMPLATE_STACK)) { return Optional.empty(); }
-List<String> steps = steps(address);
-String stack = String.join(".", steps.subList(0, Math.max(0, steps.size() - 2)));
-return Optional.of(stack).filter(it -> ownType(it).equals(TEMPLATE_STACK));
-}
+    /** The address of the CloudFormation stack whose template has this resource; empty for any other resource. */
+    public static Optional<String> stack(String address) {
+        if (!address.contains(TEMPLATE_STACK) || !ownType(address).equals(TEMPLATE_STACK)) {
+            return Optional.empty();
+        }
+        List<String> steps = steps(address);
+        String stack = String.join(".", steps.subList(0, Math.max(0, steps.size() - 2)));
+        return Optional.of(stack).filter(it -> ownType(it).equals(TEMPLATE_STACK));
+    }
 
-private static String ownType(String address) {
+    private static String ownType(String address) {
         String plain = configured(address);
         int start = modulesEnd(plain);
         int dot = start < 0 ? -1 : plain.indexOf('.', start);

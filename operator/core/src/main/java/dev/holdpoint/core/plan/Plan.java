@@ -63,7 +63,10 @@ public record Plan(
      * @param version of the engine, as 1.11.4
      * @param made when, in its own words; empty when it does not say
      */
-    public record Engine(String format, String version, String made) {}
+    public record Engine(String format, String version, String made) {
+        /** Of a local comparison of templates, which no engine planned. An engine's plan always has a version. */
+        public static final Engine TEMPLATES = new Engine("templates", "", "");
+    }
 
     /** An answer that may be missing: a missing one is neither yes nor no. */
     public enum Said {

@@ -36,21 +36,21 @@ public record PlannedAction(
     public static final String MARKS_ONLY = "marks_only";
 
     /** The {@code reason} of a predicted removal: the new template lacks the logical id. */
-public static final String NOT_IN_TEMPLATE = "not_in_template";
+    public static final String NOT_IN_TEMPLATE = "not_in_template";
 
-/** Likewise: the resource's condition becomes false. */
-public static final String CONDITION_FALSE = "condition_false";
+    /** Likewise: the resource's condition becomes false. */
+    public static final String CONDITION_FALSE = "condition_false";
 
-/** Likewise: its CloudFormation stack is destroyed or replaced. */
-public static final String WITH_STACK = "with_stack";
+    /** Likewise: its CloudFormation stack is destroyed or replaced. */
+    public static final String WITH_STACK = "with_stack";
 
-/** The {@code reason} of a loss that is assumed, because the template does not rule it out. */
-public static final String UNDECIDED = "undecided";
+    /** The {@code reason} of a loss that is assumed, because the template does not rule it out. */
+    public static final String UNDECIDED = "undecided";
 
-/** The {@code reason} of a predicted update that CloudFormation may carry out as a replacement. */
-public static final String MAY_REPLACE = "may_replace";
+    /** The {@code reason} of a predicted update that CloudFormation may carry out as a replacement. */
+    public static final String MAY_REPLACE = "may_replace";
 
-/** A type that has its values {@code after} even when it does not change, because they explain the drift of its table. */
+    /** A type that has its values {@code after} even when it does not change, because they explain the drift of its table. */
     public static final String ROUTE = "aws_route";
 
     public PlannedAction {

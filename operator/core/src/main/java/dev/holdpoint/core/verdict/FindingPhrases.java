@@ -48,13 +48,19 @@ public final class FindingPhrases {
                 ? (action.isTainted() ? " because it is tainted" : "")
                 : " because " + quotedList(causes) + (causes.size() == 1 ? " changes" : " change");
         String will = action.reason().equals(PlannedAction.UNDECIDED) ? "May" : "Will";
-return switch (action.effect()) {
+        return switch (action.effect()) {
             case REPLACE_DESTROY_FIRST -> will + " be replaced (destroyed, then created)" + because + ".";
             case REPLACE_CREATE_FIRST -> will + " be replaced (created, then destroyed)" + because + ".";
             case DELETE -> will + " be destroyed.";
             case DEPOSED_DELETE -> "Its deposed object, left over from an earlier replacement, will be destroyed.";
-            case FORGET -> Address.stack(action.address()).isPresent()
-? will + (causes.isEmpty() ? " leave its CloudFormation stack and keep" : " be replaced by a new, empty resource" + because + "; the old one keeps") + " running, unmanaged." : "Will leave the state and keep running, unmanaged.";
+            case FORGET ->
+                Address.stack(action.address()).isPresent()
+                        ? will
+                                + (causes.isEmpty()
+                                        ? " leave its CloudFormation stack and keep"
+                                        : " be replaced by a new, empty resource" + because + "; the old one keeps")
+                                + " running, unmanaged."
+                        : "Will leave the state and keep running, unmanaged.";
             case CREATE -> "Will be created.";
             case UPDATE -> "Will be updated in place.";
             case IMPORT -> "Will be imported.";

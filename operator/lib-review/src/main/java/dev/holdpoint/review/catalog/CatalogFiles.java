@@ -58,10 +58,11 @@ public final class CatalogFiles {
         }
         Map<String, TypeFacts> read = new ConcurrentHashMap<>();
         return Catalog.of(
-                Set.copyOf(lines.keySet()),
-                type -> read.computeIfAbsent(type, one -> facts(one, lines.get(one))),
-                NestedJson::parse,
-                NestedYaml::parse).withCloudFormation(new CloudFormationFormat(lines.keySet()));
+                        Set.copyOf(lines.keySet()),
+                        type -> read.computeIfAbsent(type, one -> facts(one, lines.get(one))),
+                        NestedJson::parse,
+                        NestedYaml::parse)
+                .withCloudFormation(new CloudFormationFormat(lines.keySet()));
     }
 
     private static TypeFacts facts(String type, String json) {

@@ -1,97 +1,123 @@
 package dev.holdpoint.review.catalog;
 
-import java.util.List;
-import java.util.regex.Pattern;
-import dev.holdpoint.core.verdict.catalog.TemplateFormat;
-import java.util.Map;
-import java.util.TreeMap;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.ArrayList;
 import dev.holdpoint.core.plan.Value;
-import org.yaml.snakeyaml.reader.StreamReader;
-import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.parser.Parser;
-import org.yaml.snakeyaml.events.CollectionStartEvent;
-import org.yaml.snakeyaml.events.ScalarEvent;
-import org.yaml.snakeyaml.events.Event;
-import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.LoaderOptions;
+import dev.holdpoint.core.verdict.catalog.TemplateFormat;
+import java.io.IOException;
 import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.CollectionStartEvent;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.parser.Parser;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
+
 /** Parses a CloudFormation template in YAML. It refuses aliases, merges and duplicate keys, on which parsers differ. */
 final class TemplateYaml {
-private static final int MAX_DEPTH = 60;
-private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*+)(\\.\\d++)?");
+    private static final int MAX_DEPTH = 60;
+    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*+)(\\.\\d++)?");
 
-/** YAML 1.1 reads these as booleans and numbers, and CloudFormation may then spell them differently. */
-private static final Pattern AMBIGUOUS = Pattern.compile("(?i)yes|no|on|off|true|false|null|[-+]?(0x[\\da-f_]++|0b[01_]++|\\d[\\d_:]*+(\\.[\\d_]*+)?(e[-+]?\\d++)?|\\.(\\d++|inf|nan))");
+    /** YAML 1.1 reads these as booleans and numbers, and CloudFormation may then spell them differently. */
+    private static final Pattern AMBIGUOUS = Pattern.compile(
+            "(?i)yes|no|on|off|true|false|null|[-+]?(0x[\\da-f_]++|0b[01_]++|\\d[\\d_:]*+(\\.[\\d_]*+)?(e[-+]?\\d++)?|\\.(\\d++|inf|nan))");
 
-private final Parser events;
+    private final Parser events;
 
-private TemplateYaml(String text) {
-// SnakeYAML fails if a surrogate pair straddles the end of a full buffer, so no read fills it.
-events = new ParserImpl(new StreamReader(new StringReader(text) {
-@Override public int read(char[] buffer, int offset, int length) throws IOException {
-return super.read(buffer, offset, length > 1 ? length - 1 : length);
-}
-}), new LoaderOptions());
-}
+    private TemplateYaml(String text) {
+        // SnakeYAML fails if a surrogate pair straddles the end of a full buffer, so no read fills it.
+        events = new ParserImpl(
+                new StreamReader(new StringReader(text) {
+                    @Override
+                    public int read(char[] buffer, int offset, int length) throws IOException {
+                        return super.read(buffer, offset, length > 1 ? length - 1 : length);
+                    }
+                }),
+                new LoaderOptions());
+    }
 
-static Optional<Value> parse(String text) {
-try {
-TemplateYaml yaml = new TemplateYaml(text);
-require(yaml.takes(Event.ID.StreamStart) && yaml.takes(Event.ID.DocumentStart));
-Value document = yaml.node(0);
-require(yaml.takes(Event.ID.DocumentEnd) && yaml.takes(Event.ID.StreamEnd));
-return Optional.of(document);
-} catch (YAMLException | IllegalArgumentException e) {
-return Optional.empty();
-}
-}
+    static Optional<Value> parse(String text) {
+        try {
+            TemplateYaml yaml = new TemplateYaml(text);
+            require(yaml.takes(Event.ID.StreamStart) && yaml.takes(Event.ID.DocumentStart));
+            Value document = yaml.node(0);
+            require(yaml.takes(Event.ID.DocumentEnd) && yaml.takes(Event.ID.StreamEnd));
+            return Optional.of(document);
+        } catch (YAMLException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
 
-private Value node(int depth) {
-Event event = events.getEvent();
-if (event instanceof ScalarEvent scalar) {
-return tagged(scalar.getTag(), scalar.isPlain() && scalar.getTag() == null ? plain(scalar.getValue()) : new Value.Text(scalar.getValue()));
-}
-require(event instanceof CollectionStartEvent && depth < MAX_DEPTH);
-return tagged(((CollectionStartEvent) event).getTag(), event.is(Event.ID.MappingStart) ? mapping(depth + 1) : sequence(depth + 1));
-}
+    private Value node(int depth) {
+        Event event = events.getEvent();
+        if (event instanceof ScalarEvent scalar) {
+            return tagged(
+                    scalar.getTag(),
+                    scalar.isPlain() && scalar.getTag() == null
+                            ? plain(scalar.getValue())
+                            : new Value.Text(scalar.getValue()));
+        }
+        require(event instanceof CollectionStartEvent && depth < MAX_DEPTH);
+        return tagged(
+                ((CollectionStartEvent) event).getTag(),
+                event.is(Event.ID.MappingStart) ? mapping(depth + 1) : sequence(depth + 1));
+    }
 
-private Value mapping(int depth) {
-Map<String, Value> entries = new TreeMap<>();
-while (!takes(Event.ID.MappingEnd)) {
-require(events.getEvent() instanceof ScalarEvent key && key.getTag() == null && !key.getValue().equals("<<") && entries.put(key.getValue(), node(depth)) == null);
-}
-return Value.Fields.of(entries);
-}
+    private Value mapping(int depth) {
+        Map<String, Value> entries = new TreeMap<>();
+        while (!takes(Event.ID.MappingEnd)) {
+            require(events.getEvent() instanceof ScalarEvent key
+                    && key.getTag() == null
+                    && !key.getValue().equals("<<")
+                    && entries.put(key.getValue(), node(depth)) == null);
+        }
+        return Value.Fields.of(entries);
+    }
 
-private Value sequence(int depth) {
-List<Value> items = new ArrayList<>();
-while (!takes(Event.ID.SequenceEnd)) { items.add(node(depth)); }
-return new Value.Many(items);
-}
+    private Value sequence(int depth) {
+        List<Value> items = new ArrayList<>();
+        while (!takes(Event.ID.SequenceEnd)) {
+            items.add(node(depth));
+        }
+        return new Value.Many(items);
+    }
 
-private static Value plain(String text) {
-return switch (text) {
-case "", "~", "null" -> Value.nothing();
-case "true", "True", "TRUE" -> new Value.Flag(true);
-case "false", "False", "FALSE" -> new Value.Flag(false);
-default -> NUMBER.matcher(text).matches() ? new Value.Digits(text)
-: AMBIGUOUS.matcher(text).matches() ? Value.Fields.of(Map.of(TemplateFormat.UNQUOTED, new Value.Text(text))) : new Value.Text(text);
-};
-}
+    private static Value plain(String text) {
+        return switch (text) {
+            case "", "~", "null" -> Value.nothing();
+            case "true", "True", "TRUE" -> new Value.Flag(true);
+            case "false", "False", "FALSE" -> new Value.Flag(false);
+            default ->
+                NUMBER.matcher(text).matches()
+                        ? new Value.Digits(text)
+                        : AMBIGUOUS.matcher(text).matches()
+                                ? Value.Fields.of(Map.of(TemplateFormat.UNQUOTED, new Value.Text(text)))
+                                : new Value.Text(text);
+        };
+    }
 
-private static Value tagged(String tag, Value value) {
-if (tag == null || tag.equals("tag:yaml.org,2002:str")) { return value; }
-require(tag.matches("!\\w+"));
-String name = tag.substring(1);
-return Value.Fields.of(Map.of(name.equals("Ref") || name.equals("Condition") ? name : "Fn::" + name, value));
-}
+    private static Value tagged(String tag, Value value) {
+        if (tag == null || tag.equals("tag:yaml.org,2002:str")) {
+            return value;
+        }
+        require(tag.matches("!\\w+"));
+        String name = tag.substring(1);
+        return Value.Fields.of(Map.of(name.equals("Ref") || name.equals("Condition") ? name : "Fn::" + name, value));
+    }
 
-private boolean takes(Event.ID kind) { return events.checkEvent(kind) && events.getEvent() != null; }
+    private boolean takes(Event.ID kind) {
+        return events.checkEvent(kind) && events.getEvent() != null;
+    }
 
-private static void require(boolean supported) {
-if (!supported) { throw new YAMLException("CloudFormation may read this template differently"); }
-}
+    private static void require(boolean supported) {
+        if (!supported) {
+            throw new YAMLException("CloudFormation may read this template differently");
+        }
+    }
 }

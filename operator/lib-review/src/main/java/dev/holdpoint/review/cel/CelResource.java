@@ -1,6 +1,5 @@
 package dev.holdpoint.review.cel;
 
-import dev.holdpoint.core.verdict.template.TemplateRole;
 import com.google.protobuf.NullValue;
 import dev.cel.runtime.CelAttribute.Qualifier;
 import dev.cel.runtime.CelAttributePattern;
@@ -8,6 +7,7 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ record CelResource(Map<String, Object> variables, List<CelAttributePattern> unkn
         Map<String, Object> resource = new HashMap<>();
         resource.put("address", action.address());
         // A rule on a Terraform type reads attributes that a template's resource does not have.
-resource.put("type", one.member().map(TemplateRole.Member::type).orElse(action.type()));
+        resource.put("type", one.member().map(TemplateRole.Member::type).orElse(action.type()));
         resource.put("effect", action.effect().word());
         resource.put("importing", action.importing());
         resource.put("moves", action.moves());

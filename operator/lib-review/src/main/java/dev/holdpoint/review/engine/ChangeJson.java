@@ -1,6 +1,5 @@
 package dev.holdpoint.review.engine;
 
-import dev.holdpoint.core.verdict.template.TemplateSources;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.holdpoint.core.plan.Address;
@@ -9,6 +8,7 @@ import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.PlannedAction.Mode;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.template.TemplateSources;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,9 @@ final class ChangeJson {
         JsonSource.demand(!body.actions.isEmpty(), "a change has no actions");
         // Rules know a thing by its type, and people by its address.
         JsonSource.demand(
-                !mode.equals("managed") || (Address.type(address).equals(type) && Address.stack(address).isEmpty()),
+                !mode.equals("managed")
+                        || (Address.type(address).equals(type)
+                                && Address.stack(address).isEmpty()),
                 "a change has another type than its address says");
         body.tell(secrets);
         JsonSource.demand(
@@ -108,10 +110,11 @@ final class ChangeJson {
     }
 
     private boolean isNeededUnchanged() throws IOException {
-return type.equals(PlannedAction.ROUTE) || (TemplateSources.isObject(type) && TemplateSources.hasDigestKey(body.now()));
-}
+        return type.equals(PlannedAction.ROUTE)
+                || (TemplateSources.isObject(type) && TemplateSources.hasDigestKey(body.now()));
+    }
 
-/** The {@code change} object, which outputs have too. */
+    /** The {@code change} object, which outputs have too. */
     static final class Body {
         private final List<String> actions = new ArrayList<>();
         private final List<List<String>> replacePaths = new ArrayList<>();

@@ -1,14 +1,14 @@
 package dev.holdpoint.review.text;
 
-import dev.holdpoint.core.verdict.template.TemplateRole;
-import dev.holdpoint.core.plan.Value;
-import java.util.stream.Stream;
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The resources that a plan destroys, replaces or removes from the state; those that store data come first. */
 final class LostResources {
@@ -80,7 +80,14 @@ final class LostResources {
     }
 
     private String name(ClassifiedChange one) {
-        List<String> names = Stream.concat(one.member().map(TemplateRole.Member::path).filter(path -> !path.isEmpty()).map(Value.Text::new).stream(), CloudName.of(one, redactor).stream())
+        List<String> names = Stream.concat(
+                        one
+                                .member()
+                                .map(TemplateRole.Member::path)
+                                .filter(path -> !path.isEmpty())
+                                .map(Value.Text::new)
+                                .stream(),
+                        CloudName.of(one, redactor).stream())
                 .map(value -> MarkdownText.code(redactor.show(value, 80)))
                 .toList();
         return names.isEmpty() ? "" : " (" + String.join(", ", names) + ")";

@@ -1,6 +1,5 @@
 package dev.holdpoint.review.text;
 
-import dev.holdpoint.core.verdict.template.TemplateRole;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -12,6 +11,7 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -129,10 +129,10 @@ public final class PlanSummary {
         }
         json.writeStringField("type", MarkdownText.line(redactor.name(action.type())));
         json.writeStringField("effect", action.effect().word());
-if (one.role() instanceof TemplateRole.Member member) {
-json.writeBooleanField("predicted", true);
-json.writeStringField("constructPath", safe(member.path(), model));
-}
+        if (one.role() instanceof TemplateRole.Member member) {
+            json.writeBooleanField("predicted", true);
+            json.writeStringField("constructPath", safe(member.path(), model));
+        }
         json.writeStringField("holds", one.facts().known() ? one.facts().holds().word() : "unknown");
         Attributes attributes = Attributes.of(action, redactor);
         json.writeArrayFieldStart("attributes");

@@ -59,9 +59,12 @@ public final class PublishedPlan {
         PublishedPlan published = new PublishedPlan(plan, redactor);
         Catalog catalog = seen.terms().catalog();
         // The classified action of a stack has its NoEcho parameters marked.
-Map<String, PlannedAction> stacks = new HashMap<>();
-seen.classified().stream().filter(one -> one.stack().isPresent()).forEach(one -> stacks.put(one.action().effect() + one.action().address(), one.whole()));
-plan.effective().stream().map(action -> stacks.getOrDefault(action.effect() + action.address(), action))
+        Map<String, PlannedAction> stacks = new HashMap<>();
+        seen.classified().stream()
+                .filter(one -> one.stack().isPresent())
+                .forEach(one -> stacks.put(one.action().effect() + one.action().address(), one.whole()));
+        plan.effective().stream()
+                .map(action -> stacks.getOrDefault(action.effect() + action.address(), action))
                 .filter(PlannedAction::managed)
                 .map(action -> Manifests.read(catalog, action))
                 .forEach(

@@ -1,7 +1,5 @@
 package dev.holdpoint.review.text;
 
-import java.util.Arrays;
-import dev.holdpoint.core.verdict.template.StackParameters;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Marks;
@@ -14,6 +12,8 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.template.StackParameters;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,7 +70,7 @@ public final class Redactor {
     private final Map<String, Set<String>> shortOnes = new HashMap<>();
 
     private final SchemaNames schema;
-private Set<String> templateNames = Set.of();
+    private Set<String> templateNames = Set.of();
     private Map<PlannedAction, Map<String, EncodedDocument.Sides>> inPart = Map.of();
 
     private Redactor(Catalog documents, Plan plan, Taint taint) {
@@ -87,9 +87,10 @@ private Set<String> templateNames = Set.of();
     /** @param plan the verdict's plan, with more secrets to mask */
     public static Redactor of(CheckInput seen, Plan plan) {
         Set<String> written = seen.source().map(StackSource::literals).orElse(Set.of());
-        Redactor redactor = of(seen.terms().catalog(), plan, seen.secrets(), seen.known(), written, TemplateText.deployed(seen));
-redactor.templateNames = TemplateText.names(seen);
-return redactor;
+        Redactor redactor =
+                of(seen.terms().catalog(), plan, seen.secrets(), seen.known(), written, TemplateText.deployed(seen));
+        redactor.templateNames = TemplateText.names(seen);
+        return redactor;
     }
 
     /**
@@ -104,10 +105,15 @@ return redactor;
     }
 
     private static Redactor of(
-            Catalog documents, Plan plan, Set<String> secrets, Set<String> registered, Set<String> written, Set<String> inTemplates) {
+            Catalog documents,
+            Plan plan,
+            Set<String> secrets,
+            Set<String> registered,
+            Set<String> written,
+            Set<String> inTemplates) {
         Set<String> all = new HashSet<>(plan.words().secrets());
         all.addAll(secrets);
-all.addAll(StackParameters.secrets(plan, documents));
+        all.addAll(StackParameters.secrets(plan, documents));
         Stream.concat(plan.actions().stream(), plan.drift().stream()).forEach(action -> {
             all.addAll(Marks.replacedSecrets(action.before(), action.after()));
             all.addAll(HiddenFields.of(documents, action));
@@ -133,7 +139,7 @@ all.addAll(StackParameters.secrets(plan, documents));
         }
         plan.actions().forEach(redactor::noteShownKeys);
         changed.addAll(plan.prior());
-changed.addAll(inTemplates);
+        changed.addAll(inTemplates);
         // The longest first, so that hidden keys are counted in the same order each time.
         changed.stream()
                 .filter(address -> address.contains("[\""))
@@ -222,7 +228,8 @@ changed.addAll(inTemplates);
 
     /** An address. Its names are in Git, so they are never masked. Only the instance keys in {@link PublicKeys} are shown. */
     public String address(String address) {
-        return TemplateText.withLogicalId(Address.withKeys(address, this::key), id -> Patterns.withoutShapes(taint.scrub(id)));
+        return TemplateText.withLogicalId(
+                Address.withKeys(address, this::key), id -> Patterns.withoutShapes(taint.scrub(id)));
     }
 
     private String key(String key) {
@@ -298,10 +305,12 @@ changed.addAll(inTemplates);
     /** Any string of the plan, without what is secret in it. */
     public String string(String text) {
         if (templateNames.contains(text)) {
-// AWS::SecretsManager::Secret has the shape of an assignment to a secret.
-return Arrays.stream(taint.scrub(text).split("::", -1)).map(Patterns::withoutShapes).collect(Collectors.joining("::"));
-}
-return taint.scrub(Patterns.scrub(taint.scrub(text)));
+            // AWS::SecretsManager::Secret has the shape of an assignment to a secret.
+            return Arrays.stream(taint.scrub(text).split("::", -1))
+                    .map(Patterns::withoutShapes)
+                    .collect(Collectors.joining("::"));
+        }
+        return taint.scrub(Patterns.scrub(taint.scrub(text)));
     }
 
     /** An identifier of a cloud resource. The IDs of RDS look random and are no secret, so only a mark hides them. */

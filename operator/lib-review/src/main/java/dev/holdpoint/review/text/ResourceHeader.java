@@ -47,7 +47,9 @@ final class ResourceHeader {
                         + (one.renewed() ? " (by a new version)" : "");
             case DELETE -> "will be destroyed";
             case DEPOSED_DELETE -> "(deposed object) will be destroyed";
-            case FORGET -> "will be removed from " + (one.member().isPresent() ? "its stack" : "the state") + ", but will not be destroyed";
+            case FORGET ->
+                "will be removed from " + (one.member().isPresent() ? "its stack" : "the state")
+                        + ", but will not be destroyed";
             case IMPORT -> "will be imported";
             case MOVE -> "is the new address";
             case RUN -> "will be invoked";
@@ -75,11 +77,11 @@ final class ResourceHeader {
             case "read_because_dependency_pending" -> "depends on a resource or a module with changes pending";
             case "read_because_check_nested" -> "config will be reloaded to verify a check block";
             case PlannedAction.NOT_IN_TEMPLATE -> "because it is not in the template";
-case PlannedAction.CONDITION_FALSE -> "because its condition becomes false";
-case PlannedAction.WITH_STACK -> "because its CloudFormation stack is destroyed or replaced";
-case PlannedAction.UNDECIDED -> "assumed, because the template does not rule it out";
-case PlannedAction.MAY_REPLACE -> "CloudFormation may replace it instead";
-case PlannedAction.MARKS_ONLY ->
+            case PlannedAction.CONDITION_FALSE -> "because its condition becomes false";
+            case PlannedAction.WITH_STACK -> "because its CloudFormation stack is destroyed or replaced";
+            case PlannedAction.UNDECIDED -> "assumed, because the template does not rule it out";
+            case PlannedAction.MAY_REPLACE -> "CloudFormation may replace it instead";
+            case PlannedAction.MARKS_ONLY ->
                 "the state marks more of it as sensitive, which the apply lists as an update";
             default -> "the engine's reason: " + redactor.show(new Value.Text(reason), LONGEST_ADDRESS);
         };

@@ -158,6 +158,7 @@ public final class Review {
         // At the top, because people approve without scrolling.
         List<String> confirm = ReviewClosing.canBeApproved(model) ? DataLoss.toConfirm(model) : List.of();
         page.add(confirm.isEmpty() ? "" : "\n" + DataLoss.request(confirm));
+        TemplateText.notes(model.seen()).forEach(note -> page.add(LimitedPage.note(note)));
         page.items(model.unmatchedGuards().stream().map(LimitedPage::note).toList(), GUARD_NOTES, "notes");
     }
 

@@ -70,7 +70,9 @@ public record ReviewModel(
 
     /** The remarks, and notes on predicted effects and on guard entries that match nothing. */
     public List<String> notes() {
-        return Stream.of(TemplateText.notes(seen), unmatchedGuards(), remarks).flatMap(List::stream).toList();
+        return Stream.of(TemplateText.notes(seen), unmatchedGuards(), remarks)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** One note for each guard with entries that match no resource. */

@@ -1,10 +1,10 @@
 package dev.holdpoint.review.text;
 
-import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.Guard;
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,21 +29,25 @@ final class UnmatchedGuards {
                     action.previousAddress().ifPresent(addresses::add);
                 });
         Set<String> unread = new TreeSet<>(addresses);
-seen.classified().forEach(one -> {
-addresses.add(one.action().address());
-one.stack().filter(TemplateRole.Stack::expanded).ifPresent(any -> unread.remove(one.action().address()));
-});
-addresses.addAll(TemplateText.deployed(seen));
-Set<String> types = addresses.stream().map(Address::type).collect(Collectors.toSet());
+        seen.classified().forEach(one -> {
+            addresses.add(one.action().address());
+            one.stack()
+                    .filter(TemplateRole.Stack::expanded)
+                    .ifPresent(any -> unread.remove(one.action().address()));
+        });
+        addresses.addAll(TemplateText.deployed(seen));
+        Set<String> types = addresses.stream().map(Address::type).collect(Collectors.toSet());
         List<String> notes = new ArrayList<>();
         for (Guard guard : seen.terms().guards()) {
             List<String> unmatched = new ArrayList<>();
             guard.addresses().stream()
-                    .filter(entry -> addresses.stream().noneMatch(address -> Guard.fitsAddress(entry, address))).filter(entry -> !Guard.mayBeInTemplate(entry, unread))
+                    .filter(entry -> addresses.stream().noneMatch(address -> Guard.fitsAddress(entry, address)))
+                    .filter(entry -> !Guard.mayBeInTemplate(entry, unread))
                     .forEach(entry ->
                             unmatched.add(FindingPhrases.quoted(entry) + suggestion(entry, addresses, redactor)));
             guard.types().stream()
-                    .filter(entry -> types.stream().noneMatch(type -> Guard.fits(entry, type))).filter(entry -> !Guard.mayBeInTemplate(entry, unread))
+                    .filter(entry -> types.stream().noneMatch(type -> Guard.fits(entry, type)))
+                    .filter(entry -> !Guard.mayBeInTemplate(entry, unread))
                     .forEach(entry -> unmatched.add("type " + FindingPhrases.quoted(entry)));
             if (!unmatched.isEmpty()) {
                 notes.add("in DeletionGuard " + FindingPhrases.quoted(guard.name()) + ", "

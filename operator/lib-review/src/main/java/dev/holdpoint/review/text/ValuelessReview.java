@@ -1,6 +1,5 @@
 package dev.holdpoint.review.text;
 
-import java.util.HashSet;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
@@ -8,6 +7,7 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +30,9 @@ public record ValuelessReview(ReviewModel model, List<String> reads) {
     public Verdict verdict() {
         Map<String, String> addresses = new HashMap<>();
         Set<String> known = known();
-        model.seen().predicted().actions()
+        model.seen()
+                .predicted()
+                .actions()
                 .forEach(it -> addresses.put(model.redactor().address(it.address()), address(it.address(), known)));
         List<Finding> findings = model.verdict().findings().stream()
                 .filter(it -> it.severity() != Severity.NOTE)
@@ -53,18 +55,22 @@ public record ValuelessReview(ReviewModel model, List<String> reads) {
     }
 
     private Set<String> known() {
-Set<String> known = new HashSet<>(model.seen().known());
-TemplateText.deployed(model.seen()).stream().filter(it -> Address.stack(it).filter(model.seen().known()::contains).isPresent()).forEach(known::add);
-return known;
-}
+        Set<String> known = new HashSet<>(model.seen().known());
+        TemplateText.deployed(model.seen()).stream()
+                .filter(it ->
+                        Address.stack(it).filter(model.seen().known()::contains).isPresent())
+                .forEach(known::add);
+        return known;
+    }
 
-/** A new instance key or logical id may be a value that was read. */
+    /** A new instance key or logical id may be a value that was read. */
     private String address(String address, Set<String> known) {
         return Excerpt.marked(
                 MarkdownText.line(
                         known.contains(address)
                                 ? model.redactor().address(address)
-                                : TemplateText.withLogicalId(Address.withKeys(address, key -> "(withheld)"), id -> "(withheld)")),
+                                : TemplateText.withLogicalId(
+                                        Address.withKeys(address, key -> "(withheld)"), id -> "(withheld)")),
                 LONGEST_LINE);
     }
 

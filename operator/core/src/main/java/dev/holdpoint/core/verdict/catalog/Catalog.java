@@ -25,10 +25,16 @@ public final class Catalog {
     private final List<Addition> additions;
     private final Function<String, Optional<Value>> documents;
     private final Function<String, Optional<Value>> templates;
-private final TemplateFormat cloudFormation;
+    private final TemplateFormat cloudFormation;
 
-private Catalog(Set<String> types, Function<String, TypeFacts> known, List<Addition> additions, Function<String, Optional<Value>> documents, Function<String, Optional<Value>> templates, TemplateFormat cloudFormation) {
-this.cloudFormation = cloudFormation;
+    private Catalog(
+            Set<String> types,
+            Function<String, TypeFacts> known,
+            List<Addition> additions,
+            Function<String, Optional<Value>> documents,
+            Function<String, Optional<Value>> templates,
+            TemplateFormat cloudFormation) {
+        this.cloudFormation = cloudFormation;
         this.documents = documents;
         this.templates = templates;
         this.types = types;
@@ -141,8 +147,12 @@ this.cloudFormation = cloudFormation;
         return types;
     }
 
-/** The same with CloudFormation's syntax and types. */
-public Catalog withCloudFormation(TemplateFormat format) { return new Catalog(types, known, additions, documents, templates, format); }
+    /** The same with CloudFormation's syntax and types. */
+    public Catalog withCloudFormation(TemplateFormat format) {
+        return new Catalog(types, known, additions, documents, templates, format);
+    }
 
-public TemplateFormat cloudFormation() { return cloudFormation; }
+    public TemplateFormat cloudFormation() {
+        return cloudFormation;
+    }
 }

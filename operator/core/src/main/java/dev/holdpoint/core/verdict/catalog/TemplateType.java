@@ -1,7 +1,8 @@
 package dev.holdpoint.core.verdict.catalog;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+
 /**
  * The facts about one CloudFormation resource type. A path joins property names with dots, and {@code *} is every item of a list.
  *
@@ -13,8 +14,18 @@ import java.util.List;
  * @param routine properties that neither grant access nor delete data
  * @param deletesFirst whether a replacement deletes the old resource before it creates the new one
  */
-public record TemplateType(String catalogType, Optional<Holds> holds, List<String> names, List<String> replaces, List<String> mayReplace, List<String> routine, boolean deletesFirst) {
-public TemplateType {
-names = List.copyOf(names); replaces = List.copyOf(replaces); mayReplace = List.copyOf(mayReplace); routine = List.copyOf(routine);
-}
+public record TemplateType(
+        String catalogType,
+        Optional<Holds> holds,
+        List<String> names,
+        List<String> replaces,
+        List<String> mayReplace,
+        List<String> routine,
+        boolean deletesFirst) {
+    public TemplateType {
+        names = List.copyOf(names);
+        replaces = List.copyOf(replaces);
+        mayReplace = List.copyOf(mayReplace);
+        routine = List.copyOf(routine);
+    }
 }

@@ -1,6 +1,5 @@
 package dev.holdpoint.core.verdict.check;
 
-import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
@@ -18,6 +17,7 @@ import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.ReferenceTarget;
 import dev.holdpoint.core.verdict.input.UnknownNames;
 import dev.holdpoint.core.verdict.kubernetes.Manifests;
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +58,8 @@ final class ActsLater implements Check {
         List<Finding> found = new ArrayList<>(TemplateFindings.in(seen));
         ComparisonBudget effort = new ComparisonBudget(seen.classified().size());
         for (ClassifiedChange one : seen.arriving()) {
-            List<String> armed = isForNewResource(seen, one) || one.stack().filter(TemplateRole.Stack::expanded).isPresent()
+            List<String> armed = isForNewResource(seen, one)
+                            || one.stack().filter(TemplateRole.Stack::expanded).isPresent()
                     ? List.of()
                     : armed(seen, effort, one).entrySet().stream()
                             .filter(acts -> !(acts.getValue().equals(Exposed.UNKNOWN)

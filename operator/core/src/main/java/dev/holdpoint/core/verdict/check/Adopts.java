@@ -1,7 +1,5 @@
 package dev.holdpoint.core.verdict.check;
 
-import dev.holdpoint.core.verdict.template.TemplateRole;
-import dev.holdpoint.core.verdict.template.StackExpansion;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Difference;
 import dev.holdpoint.core.plan.Effect;
@@ -22,6 +20,8 @@ import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.ReferenceTarget;
 import dev.holdpoint.core.verdict.input.UnknownNames;
+import dev.holdpoint.core.verdict.template.StackExpansion;
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +72,8 @@ final class Adopts implements Check {
         List<ClassifiedChange> writing = seen.classified().stream()
                 .filter(one -> one.action().effect() == Effect.CREATE
                         && (one.facts().traits().overwrites() || isToldTo(seen, one))
-                        && !(one.role() instanceof TemplateRole.Upload) && !ReferenceTarget.isOfNew(seen, one))
+                        && !(one.role() instanceof TemplateRole.Upload)
+                        && !ReferenceTarget.isOfNew(seen, one))
                 .toList();
         writing.stream().filter(Adopts::isOfRights).forEach(one -> found.add(taken(one)));
         writing.stream().filter(one -> leadsElsewhere(seen, one)).forEach(one -> found.add(led(one)));
@@ -188,7 +189,11 @@ final class Adopts implements Check {
         }
         List<String> kept = KeptByProvider.alone(
                 one.action().before().bare(), one.action().after().bare());
-        boolean unchanged = changesNothing(one) && (one.stack().isEmpty() || effect == Effect.IMPORT || !kept.isEmpty() || seen.terms().maintenance());
+        boolean unchanged = changesNothing(one)
+                && (one.stack().isEmpty()
+                        || effect == Effect.IMPORT
+                        || !kept.isEmpty()
+                        || seen.terms().maintenance());
         String saw = !unchanged
                 ? "will be imported and updated in the same plan."
                 : "will be imported unchanged."
@@ -203,10 +208,10 @@ final class Adopts implements Check {
 
     /** Whether an import leaves the resource as it is in the cloud. */
     static boolean changesNothing(ClassifiedChange one) {
-PlannedAction action = one.action();
-if (one.role() instanceof TemplateRole.Stack stack && stack.expanded()) {
-return action.effect() == Effect.UPDATE && stack.changes() == 0 && StackExpansion.isCosmetic(action);
-}
+        PlannedAction action = one.action();
+        if (one.role() instanceof TemplateRole.Stack stack && stack.expanded()) {
+            return action.effect() == Effect.UPDATE && stack.changes() == 0 && StackExpansion.isCosmetic(action);
+        }
         return action.effect() == Effect.IMPORT
                 || (action.effect() == Effect.UPDATE
                         && !KeptByProvider.alone(

@@ -56,7 +56,9 @@ final class Destroy implements Check {
         return draft.saw(FindingPhrases.fate(one.action()) + restore)
                 .approvers(
                         "Ask what uses it, and what happens while it is gone.",
-                        one.member().isPresent() ? TemplateFindings.KEEP_ID : "If it was only renamed, ask for a `moved` block instead.");
+                        one.member().isPresent()
+                                ? TemplateFindings.KEEP_ID
+                                : "If it was only renamed, ask for a `moved` block instead.");
     }
 
     static Finding forgotten(FindingDraft draft) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingDraft;
 import dev.holdpoint.core.verdict.FindingPhrases;
@@ -35,6 +36,9 @@ final class EngineUnsupported implements Check {
 
     @Override
     public List<Finding> judge(CheckInput seen) {
+        if (seen.plan().engine().equals(Plan.Engine.TEMPLATES)) {
+            return List.of();
+        }
         List<Finding> found = new ArrayList<>();
         if (!FORMAT.matcher(seen.plan().engine().format()).matches()) {
             found.add(RULE.refuse(Tier.HIGH)

@@ -1,6 +1,5 @@
 package dev.holdpoint.core.verdict.check;
 
-import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.text.CommandText;
@@ -13,6 +12,7 @@ import dev.holdpoint.core.verdict.dataloss.LoweredProtection;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.LiftScope;
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -67,8 +67,10 @@ final class Guarded implements Check {
         if (!seen.terms().maintenance()) {
             return false;
         }
-        if (one.role() instanceof TemplateRole.Upload) { return true; }
-Set<LiftScope.Kind> effects = new LiftMatches(seen, one).effects();
+        if (one.role() instanceof TemplateRole.Upload) {
+            return true;
+        }
+        Set<LiftScope.Kind> effects = new LiftMatches(seen, one).effects();
         return (effects.equals(Set.of(LiftScope.Kind.MOVE))
                         || (effects.equals(Set.of(LiftScope.Kind.IMPORT)) && Adopts.changesNothing(one)))
                 && liens.staysGuarded(one);
@@ -133,7 +135,8 @@ Set<LiftScope.Kind> effects = new LiftMatches(seen, one).effects();
 
     private static Optional<String> harm(ClassifiedChange one) {
         if (one.action().effect() == Effect.FORGET) {
-            return Optional.of("remove it from " + (one.member().isPresent() ? "its CloudFormation stack" : "the state"));
+            return Optional.of(
+                    "remove it from " + (one.member().isPresent() ? "its CloudFormation stack" : "the state"));
         }
         return harmToTheResource(one)
                 .or(() -> one.action().moves() ? Optional.of("move it to another address") : Optional.empty());
@@ -149,8 +152,10 @@ Set<LiftScope.Kind> effects = new LiftMatches(seen, one).effects();
             return Optional.of(action.effect().word() + " it");
         }
         Optional<String> unpredictable = one.stack().flatMap(TemplateRole.Stack::unpredictable);
-if (unpredictable.isPresent()) { return unpredictable; }
-if (action.importing()) {
+        if (unpredictable.isPresent()) {
+            return unpredictable;
+        }
+        if (action.importing()) {
             return Optional.of("import it");
         }
         List<LoweredProtection> lowered = LoweredProtection.in(one);

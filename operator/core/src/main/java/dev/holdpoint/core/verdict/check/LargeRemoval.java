@@ -77,7 +77,12 @@ final class LargeRemoval {
     }
 
     private static boolean isExplained(CheckInput seen, EditedBlocks edits, PlannedAction action) {
-        return action.isTainted() || Address.stack(action.address()).map(Address::configured).filter(stack -> edits.values().contains(stack) || edits.instances().contains(stack)).isPresent()
+        return action.isTainted()
+                || Address.stack(action.address())
+                        .map(Address::configured)
+                        .filter(stack -> edits.values().contains(stack)
+                                || edits.instances().contains(stack))
+                        .isPresent()
                 || PartlyApplied.removesLeftover(seen, action)
                 || (action.effect().isReplace() ? edits.values() : edits.instances())
                         .contains(Address.configured(action.stateAddress()));

@@ -122,7 +122,8 @@ final class Overwritten implements Check {
     /** What acts by being made. Of a type that no catalog knows, nobody can say that it does not. */
     private static boolean runsNow(ClassifiedChange one) {
         TypeFacts facts = one.facts();
-        return !facts.known() || one.member().isPresent()
+        return !facts.known()
+                || one.member().isPresent()
                 || facts.traits().beyond()
                 || POD.matcher(Manifests.kind(one.action()).orElse(one.action().type()))
                         .matches()

@@ -1,6 +1,5 @@
 package dev.holdpoint.core.verdict.check;
 
-import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
@@ -10,6 +9,7 @@ import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -96,10 +96,16 @@ final class UndeclaredEffect implements Check {
                                         + "`, or with this in `intent.effects`: `" + effects + "`.");
     }
 
-    private static boolean covered(CheckInput seen, ClassifiedChange one, Intent.Kind kind, Intent intent, Map<String, Integer> left) {
+    private static boolean covered(
+            CheckInput seen, ClassifiedChange one, Intent.Kind kind, Intent intent, Map<String, Integer> left) {
         // The template's resources are declared instead.
-if (kind == Intent.Kind.UPDATE && seen.terms().maintenance() && (one.role() instanceof TemplateRole.Upload || one.stack().filter(stack -> stack.changes() > 0).isPresent())) { return true; }
-// The replacement of a versioned type counts as an update.
+        if (kind == Intent.Kind.UPDATE
+                && seen.terms().maintenance()
+                && (one.role() instanceof TemplateRole.Upload
+                        || one.stack().filter(stack -> stack.changes() > 0).isPresent())) {
+            return true;
+        }
+        // The replacement of a versioned type counts as an update.
         if (intent.requests(one.action()) && (kind == Intent.Kind.REPLACE || kind == Intent.Kind.UPDATE)) {
             return true;
         }

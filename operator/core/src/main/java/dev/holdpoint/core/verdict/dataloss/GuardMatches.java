@@ -60,8 +60,7 @@ public final class GuardMatches {
     public Stream<Lien> on(ClassifiedChange one) {
         PlannedAction action = one.action();
         return guards.stream()
-                .filter(guard ->
-                        covers(guard, one, action.address()) || covers(guard, one, action.stateAddress()))
+                .filter(guard -> covers(guard, one, action.address()) || covers(guard, one, action.stateAddress()))
                 .map(guard -> lien(guard, one, action.stateAddress(), true));
     }
 
@@ -82,7 +81,7 @@ public final class GuardMatches {
 
     /** Whether the resource has the same type, catalog entry and guards at its new address, and neither address has a lift. */
     public boolean staysGuarded(ClassifiedChange one) {
-PlannedAction action = one.action();
+        PlannedAction action = one.action();
         String from = action.stateAddress();
         String to = action.address();
         return Address.type(from).equals(action.type())
@@ -92,7 +91,8 @@ PlannedAction action = one.action();
                         .equals(seen.terms().catalog().facts(action, to))
                 && Stream.of(from, to).noneMatch(seen.background().liftedAddresses()::contains)
                 && guards.stream().allMatch(guard -> !covers(guard, one, from) || covers(guard, one, to))
-&& guards.stream().allMatch(guard -> coveredInside(guard, one, to).containsAll(coveredInside(guard, one, from)));
+                && guards.stream()
+                        .allMatch(guard -> coveredInside(guard, one, to).containsAll(coveredInside(guard, one, from)));
     }
 
     /** Guards that nobody lifted for anything, and that cover something that stands. */
@@ -109,18 +109,25 @@ PlannedAction action = one.action();
     }
 
     private boolean covers(Guard guard, ClassifiedChange one, String address) {
-if (one.member().isPresent()) { return guard.covers(address, one.facts()); }
-return guard.covers(address, seen.terms().catalog().facts(one.action(), address))
-|| !coveredInside(guard, one, address).isEmpty()
-|| (one.stack().isPresent() && guard.addresses().stream().anyMatch(entry -> Guard.mayBeInTemplate(entry, List.of(address))));
-}
+        if (one.member().isPresent()) {
+            return guard.covers(address, one.facts());
+        }
+        return guard.covers(address, seen.terms().catalog().facts(one.action(), address))
+                || !coveredInside(guard, one, address).isEmpty()
+                || (one.stack().isPresent()
+                        && guard.addresses().stream()
+                                .anyMatch(entry -> Guard.mayBeInTemplate(entry, List.of(address))));
+    }
 
-/** The resources of a deployed template that the guard covers if their stack has this address. Harm to the stack reaches them. */
-private static List<String> coveredInside(Guard guard, ClassifiedChange one, String address) {
-int prefix = one.action().stateAddress().length();
-return one.stack().stream().flatMap(stack -> stack.deployed().entrySet().stream())
-.filter(it -> guard.covers(address + it.getKey().substring(prefix), it.getValue())).map(Map.Entry::getKey).toList();
-}
+    /** The resources of a deployed template that the guard covers if their stack has this address. Harm to the stack reaches them. */
+    private static List<String> coveredInside(Guard guard, ClassifiedChange one, String address) {
+        int prefix = one.action().stateAddress().length();
+        return one.stack().stream()
+                .flatMap(stack -> stack.deployed().entrySet().stream())
+                .filter(it -> guard.covers(address + it.getKey().substring(prefix), it.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
 
     private Lien lien(Guard guard, ClassifiedChange one, String address, boolean sure) {
         return new Lien(

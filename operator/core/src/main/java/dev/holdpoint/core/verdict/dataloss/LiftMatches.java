@@ -1,6 +1,5 @@
 package dev.holdpoint.core.verdict.dataloss;
 
-import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.ResourceIdentity;
@@ -10,6 +9,7 @@ import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.core.verdict.input.GuardExemption;
 import dev.holdpoint.core.verdict.input.LiftScope;
 import dev.holdpoint.core.verdict.input.StateFacts;
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,9 @@ public record LiftMatches(CheckInput seen, ClassifiedChange one) {
             LoweredProtection.in(one)
                     .forEach(
                             it -> effects.add(it.ofContents() ? LiftScope.Kind.DELETE_DATA : LiftScope.Kind.UNPROTECT));
-one.stack().flatMap(TemplateRole.Stack::unpredictable).ifPresent(any -> effects.add(LiftScope.Kind.DELETE_DATA));
+            one.stack()
+                    .flatMap(TemplateRole.Stack::unpredictable)
+                    .ifPresent(any -> effects.add(LiftScope.Kind.DELETE_DATA));
         }
         if (action.importing()) {
             effects.add(LiftScope.Kind.IMPORT);
@@ -42,8 +44,8 @@ one.stack().flatMap(TemplateRole.Stack::unpredictable).ifPresent(any -> effects.
     }
 
     /** A template's resource has the identity of its stack, within which the lift's address names it. */
-public Optional<ResourceIdentity> identity() {
-PlannedAction action = one.member().map(TemplateRole.Member::stack).orElse(one.action());
+    public Optional<ResourceIdentity> identity() {
+        PlannedAction action = one.member().map(TemplateRole.Member::stack).orElse(one.action());
         // A plan has no values for a resource that only moves.
         return action.before().isEmpty()
                         && action.effect() != Effect.DEPOSED_DELETE

@@ -56,7 +56,8 @@ public record RecoveryNeeds(List<DataResource> resources, Set<String> destroyed)
     public static Optional<Lookup> lookup(CheckInput seen, ClassifiedChange one, Set<String> destroyed) {
         return seen.terms()
                 .recovery()
-                .filter(terms -> one.action().effect() != Effect.FORGET && one.member().isEmpty())
+                .filter(terms ->
+                        one.action().effect() != Effect.FORGET && one.member().isEmpty())
                 .flatMap(terms ->
                         DataKind.ofType(one.action().type()).map(kind -> identify(kind, one, terms, destroyed)));
     }

@@ -15,7 +15,6 @@ import dev.holdpoint.core.scan.StackSource;
 import dev.holdpoint.core.verdict.CustomFinding;
 import dev.holdpoint.core.verdict.Intent;
 import dev.holdpoint.core.verdict.catalog.Traits;
-import dev.holdpoint.core.verdict.kubernetes.Manifests;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -143,9 +142,11 @@ public record CheckInput(
     }
 
     /** The plan with the actions predicted from templates: for counts and display, never for comparison with a state or plan file. */
-public Plan predicted() { return Classification.withPredictions(plan, classified); }
+    public Plan predicted() {
+        return Classification.withPredictions(plan, classified);
+    }
 
-/** Whether the change requests a plan that only updates the state. */
+    /** Whether the change requests a plan that only updates the state. */
     public boolean onlyRefreshes() {
         return background.scope().refresh() == PlanScope.Refresh.ONLY;
     }

@@ -1,13 +1,13 @@
 package dev.holdpoint.core.verdict.input;
 
-import dev.holdpoint.core.verdict.template.TemplateRole;
-import java.util.Optional;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import dev.holdpoint.core.verdict.template.TemplateRole;
+import java.util.Optional;
 import java.util.Set;
 
 /** A planned action together with the catalog's facts about the resource. */
@@ -15,20 +15,28 @@ public record ClassifiedChange(PlannedAction action, TypeFacts facts, TemplateRo
     /** Rights, settings and schedules are there for the sake of another thing. */
     private static final Set<Holds> FOR_OTHERS = Set.of(Holds.IDENTITY, Holds.NOTHING, Holds.ACTOR);
 
-    public ClassifiedChange(PlannedAction action, TypeFacts facts) { this(action, facts, TemplateRole.NONE); }
+    public ClassifiedChange(PlannedAction action, TypeFacts facts) {
+        this(action, facts, TemplateRole.NONE);
+    }
 
-/** Present for a CloudFormation stack. */
-public Optional<TemplateRole.Stack> stack() { return role instanceof TemplateRole.Stack stack ? Optional.of(stack) : Optional.empty(); }
+    /** Present for a CloudFormation stack. */
+    public Optional<TemplateRole.Stack> stack() {
+        return role instanceof TemplateRole.Stack stack ? Optional.of(stack) : Optional.empty();
+    }
 
-/** Present for a resource in a template. */
-public Optional<TemplateRole.Member> member() { return role instanceof TemplateRole.Member member ? Optional.of(member) : Optional.empty(); }
+    /** Present for a resource in a template. */
+    public Optional<TemplateRole.Member> member() {
+        return role instanceof TemplateRole.Member member ? Optional.of(member) : Optional.empty();
+    }
 
-/** The action with the template's text, which {@link #action} omits where it was expanded. */
-public PlannedAction whole() {
-return role instanceof TemplateRole.Upload(var planned) ? planned : stack().map(TemplateRole.Stack::planned).orElse(action);
-}
+    /** The action with the template's text, which {@link #action} omits where it was expanded. */
+    public PlannedAction whole() {
+        return role instanceof TemplateRole.Upload(var planned)
+                ? planned
+                : stack().map(TemplateRole.Stack::planned).orElse(action);
+    }
 
-/** Replaced, but that is how this type is edited: nothing is lost. */
+    /** Replaced, but that is how this type is edited: nothing is lost. */
     public boolean renewed() {
         // Written first and then deleted under the same name, nothing of it is left; a bucket is the same from each
         // region.

@@ -33,6 +33,11 @@ public record DataWaiver(String reason, boolean waited) {
     /** An imported resource may be production data that another stack has forgotten. */
     public static boolean mustWait(CheckInput seen, PlannedAction action) {
         return !isTransient(action.type())
-                && (seen.terms().production() || seen.background().orders().mayHaveImported(Address.stack(action.address()).map(Address::type).orElse(action.type())));
+                && (seen.terms().production()
+                        || seen.background()
+                                .orders()
+                                .mayHaveImported(Address.stack(action.address())
+                                        .map(Address::type)
+                                        .orElse(action.type())));
     }
 }

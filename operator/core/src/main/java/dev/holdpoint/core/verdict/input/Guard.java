@@ -1,10 +1,10 @@
 package dev.holdpoint.core.verdict.input;
 
-import java.util.Collection;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,22 +43,28 @@ public record Guard(
     }
 
     /** Whether the resource is covered. A guard on a CloudFormation stack covers those of its resources that may store data. */
-public boolean covers(String address, TypeFacts facts) {
-return names(address, facts) || ((!facts.known() || facts.holds().stateful()) && Address.stack(address).filter(this::namesStack).isPresent());
-}
+    public boolean covers(String address, TypeFacts facts) {
+        return names(address, facts)
+                || ((!facts.known() || facts.holds().stateful())
+                        && Address.stack(address).filter(this::namesStack).isPresent());
+    }
 
-private boolean namesStack(String address) {
-return holds.contains(Holds.DATA) || addresses.stream().anyMatch(pattern -> fitsAddress(pattern, address)) || types.stream().anyMatch(pattern -> fits(pattern, Address.TEMPLATE_STACK));
-}
+    private boolean namesStack(String address) {
+        return holds.contains(Holds.DATA)
+                || addresses.stream().anyMatch(pattern -> fitsAddress(pattern, address))
+                || types.stream().anyMatch(pattern -> fits(pattern, Address.TEMPLATE_STACK));
+    }
 
-/** Whether an entry of {@link #addresses} or {@link #types} may match a resource in the template of one of these resources. */
-public static boolean mayBeInTemplate(String entry, Collection<String> addresses) {
-boolean type = entry.startsWith("aws_") && !entry.contains(".");
-return addresses.stream().filter(address -> Address.type(address).equals(Address.TEMPLATE_STACK))
-.anyMatch(stack -> type || entry.startsWith(stack + ".") || entry.startsWith(Address.configured(stack) + "."));
-}
+    /** Whether an entry of {@link #addresses} or {@link #types} may match a resource in the template of one of these resources. */
+    public static boolean mayBeInTemplate(String entry, Collection<String> addresses) {
+        boolean type = entry.startsWith("aws_") && !entry.contains(".");
+        return addresses.stream()
+                .filter(address -> Address.type(address).equals(Address.TEMPLATE_STACK))
+                .anyMatch(stack ->
+                        type || entry.startsWith(stack + ".") || entry.startsWith(Address.configured(stack) + "."));
+    }
 
-private boolean names(String address, TypeFacts facts) {
+    private boolean names(String address, TypeFacts facts) {
         return addresses.stream().anyMatch(pattern -> fitsAddress(pattern, address))
                 || types.stream().anyMatch(pattern -> fits(pattern, facts.type()))
                 || (facts.known()

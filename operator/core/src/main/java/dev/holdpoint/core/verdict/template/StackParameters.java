@@ -1,115 +1,155 @@
 package dev.holdpoint.core.verdict.template;
 
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.HashMap;
-import dev.holdpoint.core.plan.Plan;
-import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import dev.holdpoint.core.plan.Marks;
-import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** The values of a template's parameters and pseudo parameters, from the attributes of its stack. */
 public final class StackParameters {
-/** Begins a value that CloudFormation reads from Parameter Store during an update. */
-static final String FROM_SSM = "{{resolve:ssm";
+    /** Begins a value that CloudFormation reads from Parameter Store during an update. */
+    static final String FROM_SSM = "{{resolve:ssm";
 
-/** CloudFormation returns this for a {@code NoEcho} parameter. */
-private static final Value WITHHELD = new Value.Text("****");
-private static final Pattern ARN = Pattern.compile("arn:([a-z-]+):cloudformation:([a-z0-9-]+):(\\d{12}):stack/([^/]+)/.+");
+    /** CloudFormation returns this for a {@code NoEcho} parameter. */
+    private static final Value WITHHELD = new Value.Text("****");
 
-private StackParameters() {}
+    private static final Pattern ARN =
+            Pattern.compile("arn:([a-z-]+):cloudformation:([a-z0-9-]+):(\\d{12}):stack/([^/]+)/.+");
 
-/** The origin of a stack's attributes. */
-enum Side {
-PLANNED,
-DEPLOYED,
-/** The provider reads back only the parameters that it has set, so a missing one may differ from its default. */
-IMPORTED
-}
+    private StackParameters() {}
 
-static Map<String, Value> of(Value template, Value stack, Side side) {
-Map<String, Value> values = new HashMap<>();
-Nodes.fields(Nodes.get(template, "Parameters")).forEach((name, declared) -> values.put(name, value(name, declared, Nodes.get(stack, "parameters"), side)));
-values.put("AWS::NoValue", Value.nothing());
-Value topics = Nodes.get(stack, "notification_arns");
-if (!topics.isEmpty()) { values.put("AWS::NotificationARNs", Nodes.call("Fn::NotificationARNs", topics)); }
-Matcher arn = ARN.matcher(Nodes.text(stack, "id"));
-if (arn.matches()) {
-List<String> names = List.of("StackId", "Partition", "Region", "AccountId", "StackName");
-names.forEach(name -> values.put("AWS::" + name, new Value.Text(arn.group(names.indexOf(name)))));
-}
-return values;
-}
+    /** The origin of a stack's attributes. */
+    enum Side {
+        PLANNED,
+        DEPLOYED,
+        /** The provider reads back only the parameters that it has set, so a missing one may differ from its default. */
+        IMPORTED
+    }
 
-private static Value value(String name, Value declared, Value all, Side side) {
-Value given = all.bare() instanceof Value.Unknown ? all.bare() : Nodes.get(all.bare(), name);
-boolean unset = given instanceof Value.Null;
-if ((side == Side.IMPORTED && unset) || (side != Side.PLANNED && given.equals(WITHHELD))) {
-return Nodes.call("Fn::DeployedValue", new Value.Text(name));
-}
-Value value = unset ? Nodes.get(declared, "Default") : given;
-if (value instanceof Value.Null) { return Nodes.call("Ref", new Value.Text(name)); }
-Value typed = typed(value.bare(), Nodes.text(declared, "Type"));
-return value instanceof Value.Secret || all instanceof Value.Secret || Nodes.get(all, name) instanceof Value.Secret ? new Value.Secret(typed) : typed;
-}
+    static Map<String, Value> of(Value template, Value stack, Side side) {
+        Map<String, Value> values = new HashMap<>();
+        Nodes.fields(Nodes.get(template, "Parameters"))
+                .forEach((name, declared) ->
+                        values.put(name, value(name, declared, Nodes.get(stack, "parameters"), side)));
+        values.put("AWS::NoValue", Value.nothing());
+        Value topics = Nodes.get(stack, "notification_arns");
+        if (!topics.isEmpty()) {
+            values.put("AWS::NotificationARNs", Nodes.call("Fn::NotificationARNs", topics));
+        }
+        Matcher arn = ARN.matcher(Nodes.text(stack, "id"));
+        if (arn.matches()) {
+            List<String> names = List.of("StackId", "Partition", "Region", "AccountId", "StackName");
+            names.forEach(name -> values.put("AWS::" + name, new Value.Text(arn.group(names.indexOf(name)))));
+        }
+        return values;
+    }
 
-private static Value typed(Value value, String type) {
-if (type.startsWith("AWS::SSM::Parameter::Value")) {
-return new Value.Fields(Map.of("Fn::Resolve", value.plain().<Value>map(name -> new Value.Text(FROM_SSM + ":" + name + "}}")).orElse(value)));
-}
-return type.equals("CommaDelimitedList") || type.startsWith("List<")
-? Nodes.literal(value).map(text -> Nodes.map(Evaluator.split(text, ","), item -> new Value.Text(item.plain().orElseThrow().strip()))).orElse(value)
-: value;
-}
+    private static Value value(String name, Value declared, Value all, Side side) {
+        Value given = all.bare() instanceof Value.Unknown ? all.bare() : Nodes.get(all.bare(), name);
+        boolean unset = given instanceof Value.Null;
+        if ((side == Side.IMPORTED && unset) || (side != Side.PLANNED && given.equals(WITHHELD))) {
+            return Nodes.call("Fn::DeployedValue", new Value.Text(name));
+        }
+        Value value = unset ? Nodes.get(declared, "Default") : given;
+        if (value instanceof Value.Null) {
+            return Nodes.call("Ref", new Value.Text(name));
+        }
+        Value typed = typed(value.bare(), Nodes.text(declared, "Type"));
+        return value instanceof Value.Secret
+                        || all instanceof Value.Secret
+                        || Nodes.get(all, name) instanceof Value.Secret
+                ? new Value.Secret(typed)
+                : typed;
+    }
 
-private static boolean isNoEcho(Value declared) {
-return !Nodes.get(declared, "NoEcho").isEmpty() && !Nodes.text(declared, "NoEcho").equalsIgnoreCase("false");
-}
+    private static Value typed(Value value, String type) {
+        if (type.startsWith("AWS::SSM::Parameter::Value")) {
+            return new Value.Fields(Map.of(
+                    "Fn::Resolve",
+                    value.plain()
+                            .<Value>map(name -> new Value.Text(FROM_SSM + ":" + name + "}}"))
+                            .orElse(value)));
+        }
+        return type.equals("CommaDelimitedList") || type.startsWith("List<")
+                ? Nodes.literal(value)
+                        .map(text -> Nodes.map(
+                                Evaluator.split(text, ","),
+                                item -> new Value.Text(
+                                        item.plain().orElseThrow().strip())))
+                        .orElse(value)
+                : value;
+    }
 
-/** The names of the parameters that either template hides, or that CloudFormation has withheld. */
-static Set<String> hidden(List<Value> templates, Value deployed) {
-Set<String> names = new HashSet<>();
-templates.forEach(template -> Nodes.fields(Nodes.get(template, "Parameters")).forEach((name, declared) -> {
-if (isNoEcho(declared)) { names.add(name); }
-}));
-Nodes.fields(Nodes.get(deployed, "parameters")).forEach((name, value) -> {
-if (value.equals(WITHHELD)) { names.add(name); }
-});
-return names;
-}
+    private static boolean isNoEcho(Value declared) {
+        return !Nodes.get(declared, "NoEcho").isEmpty()
+                && !Nodes.text(declared, "NoEcho").equalsIgnoreCase("false");
+    }
 
-/** The stack's attributes with these parameters marked as sensitive. */
-static Value marked(Value stack, Set<String> hidden) {
-return markedIn(stack, "parameters", hidden, Value.Secret::new);
-}
+    /** The names of the parameters that either template hides, or that CloudFormation has withheld. */
+    static Set<String> hidden(List<Value> templates, Value deployed) {
+        Set<String> names = new HashSet<>();
+        templates.forEach(template -> Nodes.fields(Nodes.get(template, "Parameters"))
+                .forEach((name, declared) -> {
+                    if (isNoEcho(declared)) {
+                        names.add(name);
+                    }
+                }));
+        Nodes.fields(Nodes.get(deployed, "parameters")).forEach((name, value) -> {
+            if (value.equals(WITHHELD)) {
+                names.add(name);
+            }
+        });
+        return names;
+    }
 
-/** The template with the defaults of these parameters marked as sensitive. */
-static Value markedDefaults(Value template, Set<String> hidden) {
-return markedIn(template, "Parameters", hidden, declared -> Nodes.get(declared, "Default").isEmpty() ? declared : Nodes.with(declared, "Default", new Value.Secret(Nodes.get(declared, "Default"))));
-}
+    /** The stack's attributes with these parameters marked as sensitive. */
+    static Value marked(Value stack, Set<String> hidden) {
+        return markedIn(stack, "parameters", hidden, Value.Secret::new);
+    }
 
-private static Value markedIn(Value object, String member, Set<String> hidden, UnaryOperator<Value> mark) {
-Map<String, Value> all = new TreeMap<>(Nodes.fields(Nodes.get(object, member)));
-all.replaceAll((name, value) -> hidden.contains(name) && !(value instanceof Value.Secret) && !value.isEmpty() ? mark.apply(value) : value);
-return all.isEmpty() ? object : Nodes.with(object, member, Value.Fields.of(all));
-}
+    /** The template with the defaults of these parameters marked as sensitive. */
+    static Value markedDefaults(Value template, Set<String> hidden) {
+        return markedIn(
+                template,
+                "Parameters",
+                hidden,
+                declared -> Nodes.get(declared, "Default").isEmpty()
+                        ? declared
+                        : Nodes.with(declared, "Default", new Value.Secret(Nodes.get(declared, "Default"))));
+    }
 
-/** The values and defaults of all {@code NoEcho} parameters in a plan. The engine does not mark them. */
-public static Set<String> secrets(Plan plan, Catalog catalog) {
-Set<String> secrets = new HashSet<>();
-TemplateSources sources = new TemplateSources(plan, catalog.cloudFormation());
-Stream.concat(plan.actions().stream(), plan.drift().stream()).filter(StackExpansion::isStack).forEach(action -> {
-List<Value> templates = sources.documents(action);
-Set<String> hidden = hidden(templates, action.before());
-Stream.concat(templates.stream().map(it -> markedDefaults(it, hidden)), Stream.of(action.before(), action.after()).map(it -> marked(it, hidden)))
-.forEach(it -> secrets.addAll(Marks.secrets(it)));
-});
-return secrets;
-}
+    private static Value markedIn(Value object, String member, Set<String> hidden, UnaryOperator<Value> mark) {
+        Map<String, Value> all = new TreeMap<>(Nodes.fields(Nodes.get(object, member)));
+        all.replaceAll((name, value) -> hidden.contains(name) && !(value instanceof Value.Secret) && !value.isEmpty()
+                ? mark.apply(value)
+                : value);
+        return all.isEmpty() ? object : Nodes.with(object, member, Value.Fields.of(all));
+    }
+
+    /** The values and defaults of all {@code NoEcho} parameters in a plan. The engine does not mark them. */
+    public static Set<String> secrets(Plan plan, Catalog catalog) {
+        Set<String> secrets = new HashSet<>();
+        TemplateSources sources = new TemplateSources(plan, catalog.cloudFormation());
+        Stream.concat(plan.actions().stream(), plan.drift().stream())
+                .filter(StackExpansion::isStack)
+                .forEach(action -> {
+                    List<Value> templates = sources.documents(action);
+                    Set<String> hidden = hidden(templates, action.before());
+                    Stream.concat(
+                                    templates.stream().map(it -> markedDefaults(it, hidden)),
+                                    Stream.of(action.before(), action.after()).map(it -> marked(it, hidden)))
+                            .forEach(it -> secrets.addAll(Marks.secrets(it)));
+                });
+        return secrets;
+    }
 }

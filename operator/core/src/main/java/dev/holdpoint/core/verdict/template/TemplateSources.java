@@ -1,104 +1,125 @@
 package dev.holdpoint.core.verdict.template;
 
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.catalog.TemplateFormat;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
-import dev.holdpoint.core.plan.PlannedAction;
-import java.util.List;
-import dev.holdpoint.core.plan.Plan;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
-import dev.holdpoint.core.verdict.catalog.TemplateFormat;
-import java.util.Map;
-import dev.holdpoint.core.digest.Sha256;
 import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.HashMap;
-import dev.holdpoint.core.plan.Value;
+
 /** Finds the text of a stack's template: in its own attributes, or in an S3 object that the same configuration uploads. */
 public final class TemplateSources {
-static final String BODY = "template_body";
-static final String URL = "template_url";
+    static final String BODY = "template_body";
+    static final String URL = "template_url";
 
-private static final Set<String> OBJECTS = Set.of("aws_s3_object", "aws_s3_bucket_object", "aws_s3_object_copy");
-private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
-private static final Pattern S3_URL = Pattern.compile("https://(?:([a-z0-9.-]{3,63})\\.)?s3(?:[.-][a-z]{2,4}(?:-[a-z]+){1,2}-\\d)?\\.amazonaws\\.com(?:\\.cn)?/([\\w./-]{1,1100})");
+    private static final Set<String> OBJECTS = Set.of("aws_s3_object", "aws_s3_bucket_object", "aws_s3_object_copy");
+    private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
+    private static final Pattern S3_URL = Pattern.compile(
+            "https://(?:([a-z0-9.-]{3,63})\\.)?s3(?:[.-][a-z]{2,4}(?:-[a-z]+){1,2}-\\d)?\\.amazonaws\\.com(?:\\.cn)?/([\\w./-]{1,1100})");
 
-private final TemplateFormat format;
-private final List<PlannedAction> objects;
-private final Map<String, Optional<Value>> parsed = new HashMap<>();
+    private final TemplateFormat format;
+    private final List<PlannedAction> objects;
+    private final Map<String, Optional<Value>> parsed = new HashMap<>();
 
-public TemplateSources(Plan plan, TemplateFormat format) {
-this.format = format;
-objects = plan.actions().stream().filter(it -> it.managed() && isObject(it.type())).toList();
-}
+    public TemplateSources(Plan plan, TemplateFormat format) {
+        this.format = format;
+        objects = plan.actions().stream()
+                .filter(it -> it.managed() && isObject(it.type()))
+                .toList();
+    }
 
-public static boolean isObject(String type) { return OBJECTS.contains(type); }
+    public static boolean isObject(String type) {
+        return OBJECTS.contains(type);
+    }
 
-/** Whether the verdict may need the values of this object even if it does not change. */
-public static boolean hasDigestKey(Value object) {
-return DIGEST.matcher(Nodes.text(object.bare(), "key")).find();
-}
+    /** Whether the verdict may need the values of this object even if it does not change. */
+    public static boolean hasDigestKey(Value object) {
+        return DIGEST.matcher(Nodes.text(object.bare(), "key")).find();
+    }
 
-/** The provider reads the deployed template back into the body, also if it came from a URL. */
-Value deployed(Value stack) {
-Value body = stack.at(BODY).getFirst();
-return body.isEmpty() ? uploaded(stack, PlannedAction::before) : body;
-}
+    /** The provider reads the deployed template back into the body, also if it came from a URL. */
+    Value deployed(Value stack) {
+        Value body = stack.at(BODY).getFirst();
+        return body.isEmpty() ? uploaded(stack, PlannedAction::before) : body;
+    }
 
-/** The provider prefers the URL, and the plan then repeats the old body. */
-Value planned(Value stack) {
-return Nodes.get(stack.bare(), URL).isEmpty() ? stack.at(BODY).getFirst() : uploaded(stack, PlannedAction::after);
-}
+    /** The provider prefers the URL, and the plan then repeats the old body. */
+    Value planned(Value stack) {
+        return Nodes.get(stack.bare(), URL).isEmpty()
+                ? stack.at(BODY).getFirst()
+                : uploaded(stack, PlannedAction::after);
+    }
 
-Optional<Value> parse(Value text) {
-return text.bare().plain().flatMap(it -> parsed.computeIfAbsent(it, format::parse));
-}
+    Optional<Value> parse(Value text) {
+        return text.bare().plain().flatMap(it -> parsed.computeIfAbsent(it, format::parse));
+    }
 
-/** The deployed and the planned template, as far as they can be parsed. */
-List<Value> documents(PlannedAction stack) {
-return Stream.of(deployed(stack.before()), planned(stack.after())).flatMap(text -> parse(text).stream()).toList();
-}
+    /** The deployed and the planned template, as far as they can be parsed. */
+    List<Value> documents(PlannedAction stack) {
+        return Stream.of(deployed(stack.before()), planned(stack.after()))
+                .flatMap(text -> parse(text).stream())
+                .toList();
+    }
 
-private Value uploaded(Value stack, Function<PlannedAction, Value> side) {
-return objects.stream().map(side).filter(object -> isTemplateOf(stack, object))
-.findFirst()
-.filter(object -> objects.stream().map(side).noneMatch(other -> mayOverwrite(other.bare(), object.bare())))
-.map(object -> object.at("content").getFirst()).orElse(Value.nothing());
-}
+    private Value uploaded(Value stack, Function<PlannedAction, Value> side) {
+        return objects.stream()
+                .map(side)
+                .filter(object -> isTemplateOf(stack, object))
+                .findFirst()
+                .filter(object ->
+                        objects.stream().map(side).noneMatch(other -> mayOverwrite(other.bare(), object.bare())))
+                .map(object -> object.at("content").getFirst())
+                .orElse(Value.nothing());
+    }
 
-private static boolean isTemplateOf(Value stack, Value marked) {
-Value object = marked.bare();
-Matcher url = S3_URL.matcher(Nodes.text(stack.bare(), URL));
-String key = Nodes.text(object, "key");
-return url.matches()
-&& (url.group(1) == null ? url.group(2) : url.group(1) + "/" + url.group(2)).equals(Nodes.text(object, "bucket") + "/" + key)
-// The provider cleans such keys, and would upload to another place than the URL names.
-&& !("/" + key).contains("//") && !key.contains("./")
-&& Stream.of("source", "content_base64").allMatch(name -> Nodes.get(object, name).isEmpty())
-&& key.contains(digest(object));
-}
+    private static boolean isTemplateOf(Value stack, Value marked) {
+        Value object = marked.bare();
+        Matcher url = S3_URL.matcher(Nodes.text(stack.bare(), URL));
+        String key = Nodes.text(object, "key");
+        return url.matches()
+                && (url.group(1) == null ? url.group(2) : url.group(1) + "/" + url.group(2))
+                        .equals(Nodes.text(object, "bucket") + "/" + key)
+                // The provider cleans such keys, and would upload to another place than the URL names.
+                && !("/" + key).contains("//")
+                && !key.contains("./")
+                && Stream.of("source", "content_base64")
+                        .allMatch(name -> Nodes.get(object, name).isEmpty())
+                && key.contains(digest(object));
+    }
 
-private static String digest(Value object) {
-return Sha256.of(Nodes.text(object, "content").getBytes(StandardCharsets.UTF_8)).hex();
-}
+    private static String digest(Value object) {
+        return Sha256.of(Nodes.text(object, "content").getBytes(StandardCharsets.UTF_8))
+                .hex();
+    }
 
-/** Buckets are not compared, because an access point gives one a second name. */
-private static boolean mayOverwrite(Value other, Value object) {
-return !Nodes.get(other, "content").equals(Nodes.get(object, "content"))
-&& (Nodes.get(other, "key") instanceof Value.Unknown || (hasDigestKey(other) && Nodes.text(other, "key").contains(digest(object))));
-}
+    /** Buckets are not compared, because an access point gives one a second name. */
+    private static boolean mayOverwrite(Value other, Value object) {
+        return !Nodes.get(other, "content").equals(Nodes.get(object, "content"))
+                && (Nodes.get(other, "key") instanceof Value.Unknown
+                        || (hasDigestKey(other) && Nodes.text(other, "key").contains(digest(object))));
+    }
 
-/** Whether an action only uploads this stack's new template, deletes its old one, or both. */
-public static boolean uploadsFor(PlannedAction stack, PlannedAction object) {
-return isObject(object.type()) && object.managed() && !object.importing()
-&& !(object.before().isEmpty() && object.after().isEmpty())
-&& (object.before().isEmpty() || isTemplateOf(stack.before(), object.before()))
-&& (object.after().isEmpty() || isTemplateOf(stack.after(), object.after()));
-}
+    /** Whether an action only uploads this stack's new template, deletes its old one, or both. */
+    public static boolean uploadsFor(PlannedAction stack, PlannedAction object) {
+        return isObject(object.type())
+                && object.managed()
+                && !object.importing()
+                && !(object.before().isEmpty() && object.after().isEmpty())
+                && (object.before().isEmpty() || isTemplateOf(stack.before(), object.before()))
+                && (object.after().isEmpty() || isTemplateOf(stack.after(), object.after()));
+    }
 
-/** The upload without the text, which the review shows resource by resource. */
-public static PlannedAction withoutText(PlannedAction object) {
-return object.of(Nodes.without(object.before(), "content"), Nodes.without(object.after(), "content"));
-}
+    /** The upload without the text, which the review shows resource by resource. */
+    public static PlannedAction withoutText(PlannedAction object) {
+        return object.of(Nodes.without(object.before(), "content"), Nodes.without(object.after(), "content"));
+    }
 }
