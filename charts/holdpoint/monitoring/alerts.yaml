@@ -30,6 +30,13 @@ groups:
     annotations:
       summary: No replica of the attestor is the leader, so no approval is counted.
       description: Read `kubectl logs -n holdpoint-system deploy/attestor`.
+  - alert: HoldpointRepositoryStopped
+    expr: max by (repository) (holdpoint_repository_stopped) == 1
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: The ledger of {{ $labels.repository }} is invalid or has lost entries, so nothing is approved or applied.
+      description: Run `holdpoint doctor`, which prints the commands that restore it.
   - alert: HoldpointAlarm
     # The second half finds an alarm that a new pod raised before its first scrape.
     expr: >-

@@ -54,6 +54,7 @@ tests:
   - {series: 'holdpoint_alarms_total{role="operator"}', values: '_x115 1x15'}
   - {series: 'holdpoint_changes_ended_total{phase="Failed"}', values: '0x115 1x15'}
   - {series: 'holdpoint_changes_stalled', values: '1x130'}
+  - {series: 'holdpoint_repository_stopped{repository="infra"}', values: '1x130'}
   - {series: 'holdpoint_stack_lock_age_seconds{stack="shop"}', values: '0+60x130'}
   - {series: 'holdpoint_stack_unmerged{stack="web"}', values: '1x130'}
   - {series: 'holdpoint_forge_requests_total{role="operator",code="200"}', values: '0+1x130'}
@@ -71,6 +72,7 @@ tests:
     - {labels: '{alertname="HoldpointAlarm",role="attestor"}', value: 1}
     - {labels: '{alertname="HoldpointAlarm",role="operator"}', value: 1}
     - {labels: '{alertname="HoldpointApplyFailed"}', value: 1}
+    - {labels: '{alertname="HoldpointRepositoryStopped"}', value: 1}
     - {labels: '{alertname="HoldpointChangesStalled"}', value: 1}
     - {labels: '{alertname="HoldpointStackLockedLong",stack="shop"}', value: 1}
     - {labels: '{alertname="HoldpointApplyUnmerged",stack="web"}', value: 1}

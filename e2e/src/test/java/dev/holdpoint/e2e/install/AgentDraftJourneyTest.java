@@ -153,13 +153,6 @@ class AgentDraftJourneyTest extends OnEmptyCluster {
                         "");
     }
 
-    private void awaitMerge(String pull) {
-        Wait.until(
-                "pull request " + pull + " is merged",
-                STEP,
-                () -> get("/pulls/" + pull).path("merged").asBoolean());
-    }
-
     /** One name for each time that a review was requested. */
     private List<String> reviewRequests(String pull) {
         return get("/issues/" + pull + "/timeline?limit=50")

@@ -202,14 +202,4 @@ class OnCallTest extends OnEmptyCluster {
                         .anyMatch(it -> it.contains("approval")));
         List.of("ben", "cleo").forEach(person -> gitea.user(person).review(path, "APPROVED", head.get(), ""));
     }
-
-    private void awaitMerge(String pull) {
-        Wait.until(
-                "pull request " + pull + " is merged",
-                STEP,
-                () -> gitea.user("ada")
-                        .get(REPOSITORY + "/pulls/" + pull)
-                        .path("merged")
-                        .asBoolean());
-    }
 }

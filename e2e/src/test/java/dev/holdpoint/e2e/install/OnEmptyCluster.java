@@ -32,6 +32,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -81,6 +82,13 @@ abstract class OnEmptyCluster {
     String initFlags(NativeCluster cluster) {
         return " --yes --repo " + shop.gitUrl(cluster) + " --ca-file " + ada.authority() + " --provider-registry "
                 + LocalRegistry.url(cluster) + " --provider-ca-file " + ada.authority() + " --set pullPolicy=Never";
+    }
+
+    /** Stops Gitea, hands over the folder with its repositories and database, and starts it again. */
+    void withGiteaStopped(NativeCluster cluster, Consumer<Path> work) {
+        gitea.stop(shop.guests());
+        work.accept(cache.folder("clusters", EmptyCluster.NAME, "gitea"));
+        shop.host(cluster, ROOT.resolve("examples/shop"), ExampleShop.REPOSITORY);
     }
 
     /** Ada and Ben sign the settings, Cleo only reviews, and the agent gets its kubeconfig. */
@@ -209,5 +217,15 @@ abstract class OnEmptyCluster {
                                 .stream()
                                 .anyMatch(it -> it.contains("approval")));
         return head(pull);
+    }
+
+    void awaitMerge(String pull) {
+        Wait.until(
+                "pull request " + pull + " is merged",
+                STEP,
+                () -> asAda().get(REPOSITORY + "/pulls?state=closed")
+                        .valueStream()
+                        .anyMatch(it -> it.path("number").asText().equals(pull)
+                                && it.path("merged").asBoolean()));
     }
 }

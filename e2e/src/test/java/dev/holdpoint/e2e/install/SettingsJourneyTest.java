@@ -163,14 +163,4 @@ class SettingsJourneyTest extends OnEmptyCluster {
         cleo.type(command(pull, "holdpoint approve"));
         awaitMerge(pull);
     }
-
-    private void awaitMerge(String pull) {
-        Wait.until(
-                "pull request " + pull + " is merged",
-                STEP,
-                () -> asAda().get(REPOSITORY + "/pulls?state=closed")
-                        .valueStream()
-                        .anyMatch(it -> it.path("number").asText().equals(pull)
-                                && it.path("merged").asBoolean()));
-    }
 }

@@ -203,11 +203,9 @@ class TeamWeekTest extends OnEmptyCluster {
         List.of("ben", "cleo").forEach(person -> gitea.user(person).review(path(pull), "APPROVED", head(pull), ""));
     }
 
-    private void awaitMerge(String pull) {
-        Wait.until(
-                "pull request " + pull + " is merged",
-                STEP,
-                () -> asAda().get(path(pull)).path("merged").asBoolean());
+    @Override
+    void awaitMerge(String pull) {
+        super.awaitMerge(pull);
         awaitComment(pull, "Applied");
     }
 }

@@ -38,6 +38,16 @@ public final class RecoveredStack {
     @JsonPropertyDescription("True if the stack is left out. Nothing is planned or applied for it.")
     public Boolean skipped;
 
+    @Pattern("^[0-9a-f]{40}$")
+    @Size(max = 40)
+    @JsonPropertyDescription("With a gap: the commit last applied; absent if there is none, or it is unknown.")
+    public String appliedCommit;
+
+    @Pattern("^[0-9a-f]{40}$")
+    @Size(max = 40)
+    @JsonPropertyDescription("With a gap: the commit that merged it into the base branch.")
+    public String mergeCommit;
+
     /** Identifies a state. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public static final class State {

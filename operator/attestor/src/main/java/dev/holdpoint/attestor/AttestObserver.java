@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.ports.Grants;
@@ -102,7 +103,7 @@ final class AttestObserver {
                 round(context.change()),
                 new SettingsStanding.InForce(context.settings().digest().hex()));
         facts.granted = ports.grants().any(context.uid());
-        facts.unrecordedRefusal = !context.history().refused(context.uid(), facts.round);
+        facts.unrecordedRefusal = !context.predatesGap() && !context.history().refused(context.uid(), facts.round);
         return facts.withoutPlan(context.change(), Optional.of(context));
     }
 
@@ -123,6 +124,10 @@ final class AttestObserver {
                         .orElse(false);
         facts.intent = facts.order.flatMap(o -> context.history().intent(context.stack(), o));
         if (stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.REJECTED) {
+            if (context.predatesGap()) {
+                facts.basis = Basis.changed("the ledger lost entries, which ends this change");
+                return facts.withoutPlan(context.change(), Optional.of(context));
+            }
             return ballots.attested(context, facts, plan);
         }
         facts.withdrawn = Withdrawals.reason(context.change()).isPresent();
@@ -136,8 +141,9 @@ final class AttestObserver {
         facts.mergedSeen = context.hasEnded() || context.change().getSpec().appliesInPart() || merged(context, round);
         facts.unmerged = facts.order.isPresent()
                 && new StateView(context.state()).unmerged().equals(facts.order);
-        Optional<RoundJudge.Counted> late =
-                stage == FlowPhase.APPROVED ? plan.flatMap(it -> ballots.late(context, it, facts)) : Optional.empty();
+        Optional<RoundJudge.Counted> late = stage == FlowPhase.APPROVED && !context.predatesGap()
+                ? plan.flatMap(it -> ballots.late(context, it, facts))
+                : Optional.empty();
         return new AttestorObservation(
                 facts.snapshot(),
                 context.change(),

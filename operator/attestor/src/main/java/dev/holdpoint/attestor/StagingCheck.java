@@ -62,6 +62,7 @@ record StagingCheck(Parsed<Comparison> comparison, SortedMap<String, SignedTag> 
         StagingInputs inputs = StagingInputs.of(
                 context, seen.standing().orElseThrow(), seen.plan().orElseThrow(), ledger);
         List<StackApply> applies = new ArrayList<>(StackApply.of(ledger, stack.staging.stack));
+        applies.replaceAll(it -> it.notBefore(context.history().continuedAt()));
         int unbroken =
                 StackApply.unbroken(context.history(), stack.staging.stack).size();
         if (!applies.isEmpty() && awaitsMerge(applies.getLast(), changes)) {

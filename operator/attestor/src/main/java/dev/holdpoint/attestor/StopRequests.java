@@ -109,13 +109,7 @@ final class StopRequests {
         Roster roster = RosterHistory.at(
                         context.history(), context.history().head().hex())
                 .orElseThrow();
-        return (switch (evidence) {
-                    case Evidence.Tag(var tag) ->
-                        InterventionRequest.signer(tag, roster, context.stack(), clock.instant());
-                    case Evidence.Comment(var account, var id) ->
-                        InterventionRequest.commenter(account, roster, context.stack());
-                })
-                .ok();
+        return evidence.person(roster, context.stack(), clock.instant()).ok();
     }
 
     private static Stream<Request> tags(ChangeContext context, ChangeEnded.Subject subject, ApprovalStatement round) {

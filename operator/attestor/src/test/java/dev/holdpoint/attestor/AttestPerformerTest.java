@@ -177,6 +177,11 @@ class AttestPerformerTest {
         Ledger real = ledger();
         Ledger counted = new Ledger() {
             @Override
+            public Ledger afresh() {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
             public History read(Optional<Sha256> known) {
                 return real.read(known);
             }

@@ -125,6 +125,11 @@ final class ControllerObserver {
                 stage, new SettingsStanding.InForce(context.settings().digest().hex()));
         facts.context = Optional.of(context);
         int round = facts.round(context.change());
+        if (context.predatesGap()) {
+            // Its commits may be lost too.
+            facts.apply = apply(context, stage, round);
+            return facts.withoutRound(context.change(), successions);
+        }
         ChangeBranch.Found branch = DraftChecks.objection(context, changes)
                 .map(it -> ChangeBranch.Found.only(new SourceStatus.Refused(List.of(it))))
                 .orElseGet(() -> uploads.checked(context, branches.of(context)));

@@ -148,7 +148,8 @@ final class SnapshotBuilder {
                 unplannedMembers,
                 turn,
                 mode(status),
-                draft(change));
+                draft(change),
+                context.filter(ChangeContext::predatesGap).isPresent());
     }
 
     /** Whether the status has this round's plan, with the review that the change needs now. */

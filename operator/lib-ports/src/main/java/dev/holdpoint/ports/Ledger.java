@@ -36,6 +36,9 @@ public interface Ledger extends LedgerReader {
      */
     Optional<History> checkpoint(Instant now, CheckpointNeeds needs);
 
+    /** The same ledger without the memory of earlier reads, which refuses a shortened branch. Only for recording a takeover. */
+    Ledger afresh();
+
     /** An entry without number and link. */
     record Draft(Instant time, EntryKind kind, Map<String, String> fields, Map<String, byte[]> attachments) {
         public Draft {

@@ -3,7 +3,7 @@ package dev.holdpoint.ports;
 import java.io.Serial;
 
 /** Signals an external problem that waiting will not fix: an administrator must act. Nothing is retried. */
-public final class Stalled extends RuntimeException {
+public class Stalled extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 

@@ -10,6 +10,7 @@ import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SettingsRecorded;
@@ -18,6 +19,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +35,9 @@ public final class AutoApprovalHistory {
     static final Duration LONGEST = Duration.ofDays(90);
 
     private final Map<Signed, Life> lives = new HashMap<>();
+    /** The rules from before a gap, whose uses can no longer be counted. */
+    private final Set<Signed> voided = new HashSet<>();
+
     private Optional<SettingsDocument> last = Optional.empty();
     private Set<String> signers = Set.of();
 
@@ -66,6 +71,8 @@ public final class AutoApprovalHistory {
                     && document.id().kind().equals("ChangePolicy")
                     && document.id().name().equals(policy)) {
                 history.signed(document, entry.entry().time(), entries.subList(0, i));
+            } else if (entry.fact() instanceof LedgerGap) {
+                history.voided.addAll(history.lives.keySet());
             } else if (entry.fact() instanceof PlanApproved approved) {
                 approved.ballot()
                         .cover()
@@ -110,6 +117,7 @@ public final class AutoApprovalHistory {
         return signers.isEmpty()
                 ? List.of()
                 : specs(document).stream()
+                        .filter(spec -> !voided.contains(Signed.of(spec)))
                         .map(spec -> rule(spec, document.id()))
                         .toList();
     }

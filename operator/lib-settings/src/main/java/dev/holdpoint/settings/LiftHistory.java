@@ -7,6 +7,7 @@ import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.OrderHistory;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
@@ -19,11 +20,13 @@ import dev.holdpoint.review.derive.Lift;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,15 +59,21 @@ public final class LiftHistory {
     public static List<Lift> of(History history, DeletionGuard guard) {
         String name = guard.getMetadata().getName();
         Map<Signed, Instant> since = new LinkedHashMap<>();
+        Set<Signed> voided = new HashSet<>();
         long last = 0;
         for (Proven entry : history.proven()) {
-            if (entry.fact() instanceof SettingsRecorded(var document) && isOf(guard.getKind(), name, document)) {
+            if (entry.fact() instanceof LedgerGap) {
+                // A lost order may have used it.
+                voided.addAll(since.keySet());
+            } else if (entry.fact() instanceof SettingsRecorded(var document)
+                    && isOf(guard.getKind(), name, document)) {
                 last = document.id().version();
                 List<Signed> lifted = lifted(document);
                 since.keySet().retainAll(lifted);
                 lifted.forEach(lift -> since.putIfAbsent(lift, entry.entry().time()));
             }
         }
+        since.keySet().removeAll(voided);
         return last != guard.getSpec().version
                 ? List.of()
                 : since.entrySet().stream()
@@ -82,11 +91,12 @@ public final class LiftHistory {
     public static Optional<Instant> lastLoss(History history, String stack, String uid, Instant planned) {
         return history.proven().stream()
                 .filter(entry -> entry.entry().time().isBefore(planned)
-                        && entry.fact() instanceof PlanApproved approved
-                        && approved.place().stack().equals(stack)
-                        && approved.template().tier() == Tier.CRITICAL
-                        && approved.template().actions().takesAway()
-                        && !approved.template().subject().uid().equals(uid))
+                        && (LedgerGap.lostApplyOf(stack, entry)
+                                || (entry.fact() instanceof PlanApproved approved
+                                        && approved.place().stack().equals(stack)
+                                        && approved.template().tier() == Tier.CRITICAL
+                                        && approved.template().actions().takesAway()
+                                        && !approved.template().subject().uid().equals(uid))))
                 .reduce((earlier, later) -> later)
                 .map(last -> last.entry().time());
     }

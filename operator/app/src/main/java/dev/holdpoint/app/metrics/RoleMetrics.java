@@ -1,14 +1,17 @@
 package dev.holdpoint.app.metrics;
 
+import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.ports.Telemetry;
+import dev.holdpoint.settings.StoppedRepository;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.monitoring.micrometer.MicrometerMetrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.distribution.DistributionStatisticConfig;
@@ -62,6 +65,20 @@ public final class RoleMetrics {
     public void drift(Supplier<? extends Collection<InfrastructureStack>> stacks) {
         DriftMetrics gauges = new DriftMetrics(process.registry());
         process.beforeScrape(() -> gauges.update(stacks.get(), Instant.now()));
+    }
+
+    /** Exports which repositories are stopped. As with {@link #inventory}, only the leading operator may call this. */
+    public void repositories(Supplier<? extends Collection<ChangeRepository>> repositories) {
+        MultiGauge stopped = MultiGauge.builder("holdpoint_repository_stopped")
+                .description("1 while a repository's ledger is invalid or lacks entries, else 0.")
+                .register(process.registry());
+        process.beforeScrape(() -> stopped.register(
+                repositories.get().stream()
+                        .map(it -> MultiGauge.Row.of(
+                                Tags.of("repository", it.getMetadata().getName()),
+                                StoppedRepository.of(it).isPresent() ? 1 : 0))
+                        .toList(),
+                true));
     }
 
     /** The SDK asks for percentiles and some seventy buckets per timer. A count and a sum are enough. */

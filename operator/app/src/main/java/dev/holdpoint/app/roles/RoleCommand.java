@@ -1,5 +1,6 @@
 package dev.holdpoint.app.roles;
 
+import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.app.credentials.RoleCredentials;
@@ -188,6 +189,7 @@ public abstract class RoleCommand implements Callable<Integer> {
                         notifications.start(parts, changes, files.decryption());
                         Thread.ofPlatform().daemon().name("stack-checks").start(checks);
                         metrics.drift(() -> parts.lister().list(InfrastructureStack.class));
+                        metrics.repositories(() -> parts.lister().list(ChangeRepository.class));
                         metrics.inventory(
                                 working.changes()::known, () -> parts.lister().list(StackState.class));
                     }

@@ -1,13 +1,11 @@
 package dev.holdpoint.attestor.housekeeping;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedTag;
-import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.Interventions;
@@ -24,7 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -73,18 +70,10 @@ public final class PauseRecorder implements Runnable {
 
     /** Returns false if it must be repeated, because another entry was appended first. */
     private boolean record(ChangeRepository repository, Refs refs) {
-        Map<String, StackState> states = new TreeMap<>();
-        Map<String, Sha256> seen = new TreeMap<>();
-        for (InfrastructureStack stack : lister.list(InfrastructureStack.class)) {
-            if (stack.getSpec().repository.equals(repository.getMetadata().getName())) {
-                lister.find(StackState.class, stack.getMetadata().getName()).ifPresent(state -> {
-                    states.put(state.getSpec().stack, state);
-                    LedgerHeads.of(state).ifPresent(head -> seen.put(state.getSpec().stack, head));
-                });
-            }
-        }
+        Map<String, StackState> states =
+                LedgerHeads.states(lister, repository.getMetadata().getName());
         Ledger ledger = ledgers.apply(repository);
-        History history = LedgerHeads.read(ledger, seen);
+        History history = LedgerHeads.read(ledger, LedgerHeads.seenBy(states));
         // Of a pause and a resume that were signed on the same ledger, the pause wins.
         List<SignedTag> tags =
                 ports.repositories().apply(repository).tags(refs, InterventionRequest.PAUSE_TAGS).stream()

@@ -96,7 +96,7 @@ final class SettingsDelivery {
         SettingsProposal signed = SettingsProposal.merged(
                         inForce, SettingsFiles.read(folder, git.tree(head.get(), folder)))
                 .without(SettingsEdit::missing);
-        Map<String, Instant> waits = waits(signed, repository, now);
+        Map<String, Instant> waits = waits(signed, repository, history, now);
         SettingsProposal due = signed.without(edit -> Optional.ofNullable(waits.get(fingerprint(edit)))
                         .filter(now::isBefore)
                         .map(SettingsDelivery::waiting))
@@ -117,7 +117,8 @@ final class SettingsDelivery {
     }
 
     /** A wait starts when the attestor first sees the signed version merged, because a commit can have any date. Policy S1 lets nobody else write its end. */
-    private static Map<String, Instant> waits(SettingsProposal signed, ChangeRepository repository, Instant now) {
+    private static Map<String, Instant> waits(
+            SettingsProposal signed, ChangeRepository repository, History history, Instant now) {
         return signed.edits().stream()
                 .filter(signed::waits)
                 .map(SettingsDelivery::fingerprint)
@@ -127,6 +128,8 @@ final class SettingsDelivery {
                                 .filter(old -> it.equals(old.fingerprint))
                                 .findFirst()
                                 .map(old -> Instant.parse(old.until))
+                                // Its revert may have been lost with the ledger's entries.
+                                .filter(end -> !end.minus(ProtectionLoss.WAIT).isBefore(history.continuedAt()))
                                 .orElse(now.plus(ProtectionLoss.WAIT))));
     }
 

@@ -6,7 +6,6 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.approval.SignaturePolicy;
-import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.ports.Ledger;
@@ -25,6 +24,7 @@ import dev.holdpoint.reconcile.settings.ListedSettings;
 import dev.holdpoint.reconcile.settings.RosterElsewhere;
 import dev.holdpoint.settings.PendingSettings;
 import dev.holdpoint.settings.RosterFloor;
+import dev.holdpoint.settings.Takeovers;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.temporal.ChronoUnit;
@@ -32,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -93,6 +92,9 @@ public final class SettingsRecorder {
             String name = repository.getMetadata().getName();
             try {
                 Optional<Refs> refs = polled.apply(repository);
+                if (TakeoverRecorder.mayBeDue(repository, ledgers.apply(repository), refs)) {
+                    takeOver(name);
+                }
                 Optional<History> history = record(name, cache, refs);
                 while (history.isPresent()
                         && repository.getSpec().settingsPath != null
@@ -109,8 +111,22 @@ public final class SettingsRecorder {
         });
     }
 
+    private void takeOver(String name) {
+        Lister lister = new ListedOnce(client);
+        if (lister.list(ApproverRoster.class).size() == 1) {
+            lister.find(ChangeRepository.class, name)
+                    .ifPresent(repository -> alarm.read(repository, () -> {
+                        Ledger ledger = ledgers.apply(repository);
+                        new TakeoverRecorder(client, ports)
+                                .record(lister, repository, ledger, history -> due(lister, repository, history));
+                        return ledger.read(Optional.empty());
+                    }));
+        }
+    }
+
     /** What one repository's ledger has and lacks. */
     private record Comparison(
+            ChangeRepository repository,
             Ledger ledger,
             History history,
             List<SettingsRecorded> due,
@@ -133,36 +149,51 @@ public final class SettingsRecorder {
         if (rosters.size() != 1 || repository.isEmpty()) {
             return Optional.empty();
         }
-        ApproverRoster roster = rosters.getFirst();
-        List<InfrastructureStack> stacks = lister.list(InfrastructureStack.class);
-        List<InfrastructureStack> here = stacks.stream()
-                .filter(stack -> stack.getSpec().repository.equals(name))
-                .toList();
         Ledger ledger = ledgers.apply(repository.get());
-        Map<String, StackState> states = new TreeMap<>();
-        Map<String, Sha256> seen = new TreeMap<>();
-        for (InfrastructureStack stack : here) {
-            lister.find(StackState.class, stack.getMetadata().getName()).ifPresent(state -> {
-                states.put(stack.getMetadata().getName(), state);
-                LedgerHeads.of(state)
-                        .ifPresent(head -> seen.put(stack.getMetadata().getName(), head));
-            });
-        }
-        History history = alarm.read(repository.get(), () -> LedgerHeads.read(ledger, seen, polled));
+        Map<String, StackState> states = LedgerHeads.states(lister, name);
+        History history =
+                alarm.read(repository.get(), () -> LedgerHeads.read(ledger, LedgerHeads.seenBy(states), polled));
+        // Only the TakeoverRecorder may record a version with a new gap.
+        return Takeovers.isPending(repository.get().getSpec(), history.gaps())
+                ? Optional.empty()
+                : Optional.of(new Comparison(
+                        repository.get(),
+                        ledger,
+                        history,
+                        due(lister, repository.get(), history),
+                        stacksOf(lister, name),
+                        states));
+    }
+
+    private static List<InfrastructureStack> stacksOf(Lister lister, String repository) {
+        return lister.list(InfrastructureStack.class).stream()
+                .filter(stack -> stack.getSpec().repository.equals(repository))
+                .toList();
+    }
+
+    private List<SettingsRecorded> due(Lister lister, ChangeRepository repository, History history) {
+        ApproverRoster roster = lister.list(ApproverRoster.class).getFirst();
+        List<InfrastructureStack> stacks = lister.list(InfrastructureStack.class);
         RosterFloor elsewhere =
                 history.settings(SignaturePolicy.ROSTER, roster.getMetadata().getName())
                                 .isPresent()
                         ? RosterFloor.NONE
                         : new RosterElsewhere(ledgers, ports.stateStore(), lister.list(ChangeRepository.class), stacks)
-                                .floor(roster, repository.get());
+                                .floor(roster, repository);
         // An edit by pull request may name any policy, and its signers see only the ledger.
-        Stream<String> offered = repository.get().getSpec().settingsPath == null
+        Stream<String> offered = repository.getSpec().settingsPath == null
                 ? Stream.empty()
                 : lister.list(ChangePolicy.class).stream()
                         .map(it -> it.getMetadata().getName());
-        List<SettingsRecorded> due = pendingSettings.due(
-                roster, repository.get(), others(new ListedSettings(lister), here, offered), elsewhere, history);
-        return Optional.of(new Comparison(ledger, history, due, here, states));
+        return pendingSettings.due(
+                roster,
+                repository,
+                others(
+                        new ListedSettings(lister),
+                        stacksOf(lister, repository.getMetadata().getName()),
+                        offered),
+                elsewhere,
+                history);
     }
 
     /** Returns the ledger with all that was due; empty if another entry was appended first. */
@@ -177,6 +208,13 @@ public final class SettingsRecorder {
             history = next.get();
             LOG.info("ledger={} recorded={}", name, due.document().id());
         }
+        Optional<StackState> witness = LedgerHeads.furthest(found.states().values());
+        if (!found.due().isEmpty() && witness.isPresent()) {
+            // Otherwise a restarted attestor would not notice the loss of these entries.
+            ports.stateStore().noteLedger(witness.get(), history.number(), history.head());
+        }
+        new TakeoverRecorder(client, ports)
+                .finish(found.repository(), found.states().values(), history);
         provisioner.provision(found.stacks(), found.states().keySet(), history);
         new RecoveryGrants(client).update(name, List.copyOf(found.states().values()), history);
         return Optional.of(history);

@@ -12,6 +12,7 @@ import dev.holdpoint.settings.audit.LedgerProof;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +43,12 @@ public record LedgerInClone(Clone local, String newest) {
         }
         if (head.isPresent() && !proven.history().contains(head.get())) {
             Chain.Result.Broken cut = Chain.lacks(head.get());
-            return new LedgerProof.Result.Broken(cut.file(), cut.why());
+            return new LedgerProof.Result.Broken(
+                    cut.file(),
+                    cut.why()
+                            + proven.history().gaps().stream()
+                                    .map(gap -> "; " + gap.words())
+                                    .collect(Collectors.joining()));
         }
         return new LedgerProof.Result.Sound(proven.history(), proven.settings(), proven.early(), head.isPresent());
     }

@@ -10,6 +10,7 @@ import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.SettingsReferences;
+import dev.holdpoint.settings.Takeovers;
 import dev.holdpoint.settings.proposal.RosterKeys;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -54,6 +55,7 @@ public final class SettingsFindings {
         });
         all.values().forEach(object -> findings.addAll(spareKeys(object)));
         all.forEach((id, object) -> Stream.ofNullable(object.getStatus())
+                .filter(it -> Takeovers.refusal(it).isEmpty())
                 .flatMap(it -> Stream.ofNullable(it.undelivered))
                 .flatMap(List::stream)
                 .forEach(it -> findings.add(Finding.warning(

@@ -1,6 +1,8 @@
 package dev.holdpoint.cli.doctor;
 
 import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.settings.StoppedRepository;
+import dev.holdpoint.settings.Takeovers;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,6 +16,7 @@ public record SettingsProblem(Cause cause, String message) {
                 "the operator reports on it once it can read the repository; see `kubectl logs -n holdpoint-system deployment/operator`"),
         NO_STATE_YET("see `kubectl logs -n holdpoint-system deployment/attestor`"),
         STATE_LOST("follow docs/operate/disaster-recovery.md"),
+        STOPPED("follow docs/operate/disaster-recovery.md#a-restored-forge"),
         UNREADABLE(
                 "correct that; the credentials are in the Secret operator-git in holdpoint-system (docs/install/forges.md#rotate-a-token)"),
         REJECTED(
@@ -42,6 +45,12 @@ public record SettingsProblem(Cause cause, String message) {
                         status.observedGeneration, object.getMetadata().getGeneration())) {
             return Optional.of(new SettingsProblem(Cause.UNREPORTED, "the operator has not checked it yet"));
         }
+        Optional<String> refusal = Takeovers.refusal(status);
+        if (refusal.isPresent()) {
+            return Optional.of(new SettingsProblem(
+                    Cause.STOPPED,
+                    refusal.get() + (StoppedRepository.isStopped(status.message) ? ". It is " + status.message : "")));
+        }
         return status.conditions.stream()
                         .anyMatch(it ->
                                 it.getType().equals("Ready") && it.getStatus().equals("True"))
@@ -51,6 +60,9 @@ public record SettingsProblem(Cause cause, String message) {
 
     /** The conditions have one reason for all causes, so only the message tells them apart. */
     private static Cause causeOf(String message) {
+        if (StoppedRepository.isStopped(message)) {
+            return Cause.STOPPED;
+        }
         if (message.startsWith("cannot be read:")) {
             return Cause.UNREADABLE;
         }

@@ -85,7 +85,7 @@ final class Readiness {
         String why = document.id() + " (" + document.file() + "): " + problem.message();
         return switch (problem.cause()) {
             case UNREPORTED, NO_STATE_YET -> Obstacle.temporary(why);
-            case BLOCKED -> new Obstacle(why, problem.cause().remedy(), STACK_RECHECK);
+            case BLOCKED, STOPPED -> new Obstacle(why, problem.cause().remedy(), STACK_RECHECK);
             case UNREADABLE, REJECTED, INVALID, STATE_LOST ->
                 new Obstacle(why, problem.cause().remedy(), RECHECK);
         };

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Fetches a repository's ledger with the user's own Git login, and verifies it as {@code holdpoint verify} does. */
 public final class FetchedLedger {
@@ -31,6 +32,13 @@ public final class FetchedLedger {
      * @throws UserError if it cannot be fetched, or does not verify
      */
     public static Optional<LedgerProof.Result.Sound> of(String url, RepositorySpec repository, Sha256 root) {
+        return fetch(
+                url, repository, LedgerFolder.BRANCH, (clone, commit) -> verified(clone, commit, Optional.of(root)));
+    }
+
+    /** Reads the head of a branch, given by its full name, in a temporary clone; empty if there is no such branch. */
+    public static <T> Optional<T> fetch(
+            String url, RepositorySpec repository, String branch, BiFunction<Clone, String, T> read) {
         try (TemporaryFolder folder = TemporaryFolder.create()) {
             Map<String, String> environment = new HashMap<>();
             if (repository.caBundle != null) {
@@ -42,7 +50,7 @@ public final class FetchedLedger {
             GitWork git = new GitWork(folder.path(), environment);
             git.run("init", "--quiet", "--bare");
             // A pattern, so that a missing branch is not an error of the fetch.
-            String refs = LedgerFolder.BRANCH + "*";
+            String refs = branch + "*";
             GitWork.Result fetched = git.attempt("fetch", "--quiet", "--no-tags", "--", url, refs + ":" + refs);
             if (fetched.exit() != 0) {
                 throw new UserError(
@@ -52,7 +60,7 @@ public final class FetchedLedger {
                                 + "). If you reach the repository by another URL, pass --git-url.");
             }
             Clone clone = new Clone(folder.path());
-            return clone.commit(LedgerFolder.BRANCH).map(commit -> verified(clone, commit, Optional.of(root)));
+            return clone.commit(branch).map(commit -> read.apply(clone, commit));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write a temporary file", e);
         }

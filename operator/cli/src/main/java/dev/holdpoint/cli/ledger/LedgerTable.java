@@ -7,6 +7,7 @@ import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Intervention;
+import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
@@ -40,7 +41,7 @@ final class LedgerTable {
                 document.id() + " came into force with " + document.signatures().size() + " signatures"
                         + Takeovers.repository(document)
                                 .map(spec -> spec.recovery)
-                                .map(recovery -> "; it has a cluster's takeover, stacks: " + recovery.stacks.size())
+                                .map(recovery -> "; it has a takeover, stacks: " + recovery.stacks.size())
                                 .orElse("");
             case VoteRecorded vote ->
                 vote.person() + ": " + vote.decision().word() + " "
@@ -71,6 +72,7 @@ final class LedgerTable {
                                 .map(plan -> ", plan " + runConfig(plan))
                                 .orElse("") + ": refused by "
                         + String.join(", ", refused.rules());
+            case LedgerGap gap -> gap.words();
             case Checkpoint checkpoint ->
                 "carries the entries since " + checkpoint.horizon()
                         + " and the older ones that are still needed; the rest is in commit "

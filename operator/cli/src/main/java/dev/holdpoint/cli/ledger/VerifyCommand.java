@@ -6,6 +6,7 @@ import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.LedgerInClone;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.settings.audit.ApprovalProof;
 import dev.holdpoint.settings.audit.DecisionAudit;
@@ -58,6 +59,7 @@ public final class VerifyCommand implements Callable<Integer> {
      * @param head digest of the last one, in hexadecimal
      * @param brokenAt the first file or entry that does not hold
      * @param approvals whether each was signed by the person or witnessed by the attestor
+     * @param gaps where entries were lost, oldest first; absent if none were
      */
     record Answer(
             String format,
@@ -66,9 +68,18 @@ public final class VerifyCommand implements Callable<Integer> {
             String head,
             String brokenAt,
             String why,
-            List<ApprovalProof> approvals) {
-        Answer(String result, Long entries, String head, String brokenAt, String why, List<ApprovalProof> approvals) {
-            this("holdpoint.dev/ledger/v1", result, entries, head, brokenAt, why, approvals);
+            List<ApprovalProof> approvals,
+            List<Gap> gaps) {
+        private static final String FORMAT = "holdpoint.dev/ledger/v1";
+    }
+
+    /** The last entry before a loss, the takeover's entry, and the digests of lost entries. */
+    record Gap(long after, long continuesAt, List<String> abandoned) {
+        static Gap of(LedgerGap gap) {
+            return new Gap(
+                    gap.surviving().number(),
+                    gap.number(),
+                    gap.abandoned().stream().map(it -> it.digest().hex()).toList());
         }
     }
 
@@ -93,7 +104,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private int broken(String file, String why) {
         if (results.areJson()) {
-            results.print(new Answer("broken", null, null, file, why, null));
+            results.print(new Answer(Answer.FORMAT, "broken", null, null, file, why, null, null));
         } else {
             out().println("BROKEN at " + file + ": " + why);
             out().flush();
@@ -114,19 +125,23 @@ public final class VerifyCommand implements Callable<Integer> {
             DecisionAudit.Objection first = objections.getFirst();
             return broken("entry " + first.entry(), first.why());
         }
+        List<LedgerGap> gaps = sound.history().gaps().reversed();
         boolean anchored = pinned.isPresent() || noted.isPresent();
         if (results.areJson()) {
             results.print(new Answer(
+                    Answer.FORMAT,
                     anchored ? "sound" : "unanchored",
-                    sound.history().number(),
+                    (long) sound.history().proven().size(),
                     sound.history().head().hex(),
                     null,
                     null,
-                    ApprovalProof.of(sound.history())));
+                    ApprovalProof.of(sound.history()),
+                    gaps.isEmpty() ? null : gaps.stream().map(Gap::of).toList()));
         } else {
             List<ApprovalProof> approvals = ApprovalProof.of(sound.history());
             witnessed(approvals);
             kept(approvals);
+            gaps.forEach(gap -> out().println("GAP: " + gap.words() + "."));
             conclude(sound, pinned, noted);
         }
         return anchored ? Exit.DONE : Exit.STALLED;
@@ -161,8 +176,8 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     private void conclude(LedgerProof.Result.Sound sound, Optional<Sha256> pinned, Optional<Sha256> noted) {
-        String what =
-                sound.history().number() + " entries, head " + sound.history().head();
+        String what = sound.history().proven().size() + " entries, head "
+                + sound.history().head();
         if (pinned.isEmpty() && noted.isEmpty()) {
             out().println("UNANCHORED: every link and decision in " + what
                     + " holds, but nothing from outside says that this is the ledger: give --root and --head");

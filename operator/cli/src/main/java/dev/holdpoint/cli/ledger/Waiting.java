@@ -13,6 +13,7 @@ import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.Interventions;
+import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
@@ -148,6 +149,7 @@ final class Waiting {
             case PlanApproved approved -> Optional.empty();
             case PodIntended intended -> Optional.empty();
             case Intervention intervention -> Optional.empty();
+            case LedgerGap gap -> Optional.empty();
             case Checkpoint checkpoint -> Optional.empty();
             case SettingsRecorded settings -> Optional.empty();
         };

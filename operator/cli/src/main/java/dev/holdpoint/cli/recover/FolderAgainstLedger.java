@@ -19,6 +19,7 @@ import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.Takeovers;
 import dev.holdpoint.settings.audit.LedgerProof;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +82,24 @@ final class FolderAgainstLedger {
                     Exit.REFUSED,
                     "these settings would not be in force on the new cluster:\n" + String.join("\n", problems)
                             + "\nUpdate the folder from Git or with `holdpoint settings pull`, or add the missing signatures with `holdpoint settings sign`.");
+        }
+    }
+
+    /** Settings that arrived only after a gap would bring back a used lift, or remove a signer too late. */
+    void requireNoneNewer(List<HasMetadata> merged) {
+        SettingsSet own = new SettingsSet(folder.all(HasMetadata.class));
+        List<String> newer = merged.stream()
+                .filter(it -> own.counterpart(it)
+                        .filter(old -> SettingsSet.version(old) >= SettingsSet.version(it))
+                        .isEmpty())
+                .map(SettingsSet::key)
+                .toList();
+        if (!newer.isEmpty()) {
+            throw new UserError(
+                    Exit.REFUSED,
+                    "the ledger has lost entries, and " + repository.getSpec().settingsPath
+                            + " on the base branch has newer settings than the folder: " + String.join(", ", newer)
+                            + ". Copy those that were in force into the folder, and revert the others.");
         }
     }
 

@@ -6,13 +6,10 @@ import dev.holdpoint.aws.copies.BucketLogin;
 import dev.holdpoint.aws.copies.S3CopyStore;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.init.Prompter;
 import dev.holdpoint.cli.init.ReplacementSecrets;
 import dev.holdpoint.cli.install.FolderContents;
 import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.cli.install.PrivateFolder;
 import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.encryption.HybridCipher;
@@ -21,7 +18,6 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.copies.CopyStores;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -47,7 +43,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Rebuilds all stacks on a new cluster from the state copies, the ledger and the saved state key. Run it with"
                     + " --prepare, sign the folder, run `holdpoint install`, and run it again without --prepare."
-                    + " It is safe to repeat, and never replaces a state.",
+                    + " It is safe to repeat, and never replaces a state. After a forge was restored from a backup, use --same-cluster.",
             "Exit 0 when done; 2 for bad input; 4 when a stack or the ledger is refused; 5 when Git, the bucket or the"
                     + " cluster does not answer; 6 when an administrator must act."
         })
@@ -59,7 +55,10 @@ public final class RecoverCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "the folder that `holdpoint init` wrote")
     private Path root;
 
-    @Option(names = "--state-key", required = true, paramLabel = "FILE", description = "the saved states.key")
+    @Option(
+            names = "--state-key",
+            paramLabel = "FILE",
+            description = "the saved states.key; required without --same-cluster")
     private Path stateKey;
 
     @Option(
@@ -67,6 +66,12 @@ public final class RecoverCommand implements Callable<Integer> {
             description = "check the copies against the ledger, create new signing keys, and write the takeover into"
                     + " the folder; needs no cluster")
     private boolean prepare;
+
+    @Option(
+            names = "--same-cluster",
+            description =
+                    "with --prepare: continue on this cluster after its ledger has lost entries; needs no bucket or state key")
+    private boolean sameCluster;
 
     @Option(names = "--dry-run", description = "download and check the copies, and write nothing")
     private boolean dryRun;
@@ -149,21 +154,27 @@ public final class RecoverCommand implements Callable<Integer> {
             SettingsInput input = new SettingsInput(spec);
             FolderContents folder = new FolderContents(new InstallFolder(root), input);
             checkFlags(folder);
-            String key = input.text(stateKey).replace("\r\n", "\n");
+            String key = sameCluster ? "" : input.text(stateKey).replace("\r\n", "\n");
             RecoverySource source = new RecoverySource(
                     folder.rosterPin(),
                     Optional.ofNullable(gitUrl),
                     Optional.ofNullable(head).map(RecoverCommand::digest),
                     stores,
-                    cipher(key, folder));
-            if (export != null) {
+                    sameCluster ? Cipher.NONE : cipher(key, folder));
+            if (sameCluster) {
+                try (KubernetesClient client = cluster.client()) {
+                    new SameClusterTakeover(client, input, new InstallFolder(root), this::say)
+                            .prepare(source, dryRun, cluster.flags());
+                }
+            } else if (export != null) {
                 CopyExport.print(
                         export,
                         repositoryOf(export, folder),
                         source,
                         spec.commandLine().getErr());
             } else if (prepare) {
-                prepare(folder, source, input, key);
+                new NewClusterTakeover(spec, root, stateKey, secrets, replacement, environment, this::say)
+                        .prepare(folder, source, new TakeoverDraft.Decisions(accept, skip, amend), key, dryRun);
             } else {
                 store(folder, source);
             }
@@ -173,6 +184,10 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private void checkFlags(FolderContents folder) {
         List<String> named = Stream.of(accept, skip, amend).flatMap(Set::stream).toList();
+        require(sameCluster || stateKey != null, "name the saved states.key with --state-key, or pass --same-cluster");
+        require(
+                !sameCluster || (prepare && named.isEmpty()),
+                "--same-cluster needs --prepare, and takes no --accept, --skip or --amend");
         require(prepare || named.isEmpty(), "--accept, --skip and --amend need --prepare");
         require(!prepare || export == null, "pass either --prepare or --export");
         int repositories = folder.all(ChangeRepository.class).size();
@@ -207,69 +222,6 @@ public final class RecoverCommand implements Callable<Integer> {
                     stateKey + " does not contain the private key for statesKey in values.yaml; pass the states.key"
                             + " that `holdpoint init` wrote, with any keys that were added since");
         }
-    }
-
-    private void prepare(FolderContents folder, RecoverySource source, SettingsInput input, String key) {
-        TakeoverDraft.Decisions decisions = new TakeoverDraft.Decisions(accept, skip, amend);
-        List<ChangeRepository> repositories = folder.all(ChangeRepository.class);
-        List<TakeoverDraft> drafts = repositories.stream()
-                .map(repository -> new TakeoverDraft(folder, repository, source, decisions, this::say))
-                .toList();
-        int undecided = drafts.stream().mapToInt(TakeoverDraft::undecided).sum();
-        if (undecided > 0) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    "nothing was written. Stacks that need your decision: " + undecided
-                            + " (docs/operate/disaster-recovery.md).");
-        }
-        if (dryRun) {
-            say("Nothing was written, because this is a dry run.");
-            return;
-        }
-        if (amend.isEmpty()) {
-            NewClusterKeys keys = keys(folder, input, key, drafts);
-            drafts.forEach(draft -> draft.write(input, keys.operator(), keys.attestor()));
-        } else {
-            drafts.forEach(draft -> draft.write(
-                    input,
-                    draft.versions().getLast().operatorKey,
-                    draft.versions().getLast().attestorKey));
-        }
-        String dir = ShellWord.of(root);
-        say("");
-        say("Next:");
-        say("  1. Each settings signer reads the diff and runs: holdpoint settings sign -f " + dir);
-        say("  2. On the new cluster: holdpoint install " + dir
-                + (secrets == null ? "" : " --secrets " + ShellWord.of(secrets)));
-        say("  3. holdpoint recover " + dir + " --state-key " + ShellWord.of(stateKey));
-    }
-
-    private NewClusterKeys keys(FolderContents folder, SettingsInput input, String key, List<TakeoverDraft> drafts) {
-        PrivateFolder local =
-                secrets == null ? PrivateFolder.of(folder.rosterPin().hex(), environment) : new PrivateFolder(secrets);
-        if (!Files.exists(local.secrets())) {
-            ChangeRepository first = folder.all(ChangeRepository.class).getFirst();
-            replacement.write(
-                    local,
-                    root,
-                    first,
-                    key,
-                    new ReplacementSecrets.Terminal(
-                            environment, input, spec.commandLine().getOut(), Prompter.ofConsole()));
-            say("New signing keys and the tokens wait in " + local.secrets() + " until you install.");
-            if (drafts.size() > 1) {
-                say("warning: that file has the credentials of " + first.getSpec().url
-                        + " only. Add those of the other repositories (docs/install/forges.md).");
-            }
-        }
-        if (folder.usesKms()) {
-            say("warning: encrypt the values in " + local.secrets()
-                    + " with your KMS key before you install (docs/security/keys.md).");
-        }
-        return NewClusterKeys.read(
-                local.secrets(),
-                input.text(local.secrets()),
-                drafts.stream().flatMap(draft -> draft.versions().stream()).toList());
     }
 
     private void store(FolderContents folder, RecoverySource source) {

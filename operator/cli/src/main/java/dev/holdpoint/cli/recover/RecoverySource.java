@@ -10,6 +10,8 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.copies.CopyStores;
 import dev.holdpoint.settings.audit.LedgerProof;
+import dev.holdpoint.settings.proposal.SettingsFiles;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +45,18 @@ record RecoverySource(
                             + ", so it was cut or rewritten. Push the branch holdpoint-ledger from a clone that has it.");
         }
         return ledger;
+    }
+
+    /** The documents in the settings folder of the base branch. Nothing about them is verified. */
+    List<HasMetadata> mergedSettings(RepositorySpec spec) {
+        return Optional.ofNullable(spec.settingsPath)
+                .flatMap(folder -> FetchedLedger.fetch(
+                        gitUrl.orElse(spec.url),
+                        spec,
+                        "refs/heads/" + spec.baseBranch,
+                        (clone, commit) -> SettingsFiles.read(folder, clone.tree(commit, folder))
+                                .objects()))
+                .orElse(List.of());
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.recover;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.api.GapSpec;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
@@ -30,15 +31,11 @@ final class RepositoryFileEdit {
                         && objects.get(i).getMetadata().getName().equals(name))
                 .findFirst()
                 .orElseThrow();
-        String stacks = spec.recovery.stacks.isEmpty()
-                ? " []"
-                : spec.recovery.stacks.stream()
-                        .map(stack -> "\n  - " + JSON.valueToTree(stack))
-                        .collect(Collectors.joining());
+        String recovery = gap(spec.recovery.gap) + list("  ", "stacks", spec.recovery.stacks);
         String edited = SettingsRevision.revise(input.text(file), index, spec.version)
                 .flatMap(text -> SettingsRevision.withField(text, index, "operatorKey", quoted(spec.operatorKey)))
                 .flatMap(text -> SettingsRevision.withField(text, index, "attestorKey", quoted(spec.attestorKey)))
-                .flatMap(text -> SettingsRevision.withField(text, index, "recovery", "\n  stacks:" + stacks))
+                .flatMap(text -> SettingsRevision.withField(text, index, "recovery", recovery))
                 .orElseThrow(() -> new UserError(
                         Exit.BAD_INPUT,
                         file + ": the layout of ChangeRepository " + name
@@ -51,6 +48,26 @@ final class RepositoryFileEdit {
         } catch (IOException e) {
             throw new UserError(Exit.BAD_INPUT, "cannot write " + file + ", which is as it was: " + e);
         }
+    }
+
+    private static String gap(GapSpec gap) {
+        return gap == null
+                ? ""
+                : "\n  gap:\n    number: " + gap.number + "\n    surviving: " + JSON.valueToTree(gap.surviving)
+                        + list("    ", "abandoned", gap.abandoned) + list("    ", "settings", gap.settings);
+    }
+
+    /** One item per line; nothing for a list that is null. */
+    private static String list(String indent, String name, List<?> items) {
+        if (items == null) {
+            return "";
+        }
+        return "\n" + indent + name + ":"
+                + (items.isEmpty()
+                        ? " []"
+                        : items.stream()
+                                .map(it -> "\n" + indent + "- " + JSON.valueToTree(it))
+                                .collect(Collectors.joining()));
     }
 
     private static String quoted(String text) {

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.recover;
 
+import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.api.RecoverySpec;
@@ -12,6 +13,7 @@ import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.Takeovers;
 import dev.holdpoint.settings.audit.LedgerProof;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,9 @@ final class TakeoverDraft {
     private final List<RepositorySpec> versions;
     private final RecoverySpec recovery = new RecoverySpec();
     private int undecided;
+
+    /** Whether a copy shows an apply that the ledger never started. */
+    private boolean shortened;
 
     /** Reads the ledger and the copies, and prints one line for each stack. Writes nothing. */
     TakeoverDraft(
@@ -74,6 +79,14 @@ final class TakeoverDraft {
                             ? versions.getLast().recovery.stack(stack)
                             : entry(stack, Optional.ofNullable(known.get(stack)), copies))
                     .ifPresent(recovery.stacks::add);
+        }
+        GapDraft gap = new GapDraft(ledger.history(), repository);
+        List<HasMetadata> lost = gap.lost(folder.all(HasMetadata.class));
+        // The new attestor can record a newer roster only as lost settings.
+        if (shortened || (!isAmendment() && lost.stream().anyMatch(ApproverRoster.class::isInstance))) {
+            settings.requireNoneNewer(source.mergedSettings(repository.getSpec()));
+            gap.addTo(recovery, List.of(), lost);
+            say.accept("The ledger has lost entries. " + GapDraft.EFFECTS + " Afterwards, run `holdpoint resume`.");
         }
     }
 
@@ -112,6 +125,8 @@ final class TakeoverDraft {
             case CopyChooser.Choice.Found(var state, var doubt) -> {
                 entry.state = state.orElse(null);
                 entry.accepted = doubt.orElse(null);
+                shortened |= ledger.unfinished().isEmpty()
+                        && state.filter(it -> it.serial > ledger.serial()).isPresent();
                 String found = "  " + stack + ": "
                         + state.map(it -> "serial " + it.serial + ", digest " + it.digest)
                                 .orElse("no state");

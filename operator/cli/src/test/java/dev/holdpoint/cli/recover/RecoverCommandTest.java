@@ -3,6 +3,7 @@ package dev.holdpoint.cli.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.api.RestoreSource;
@@ -10,25 +11,34 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateCopiesSpec;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.attestor.housekeeping.RecoveryGrants;
+import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.encryption.PrivateKeys;
+import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.kubernetes.storage.KubeStateStore;
 import dev.holdpoint.kubernetes.storage.KubeStateVersions;
 import dev.holdpoint.kubernetes.storage.RestoreSources;
 import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.copies.CopyArchive;
 import dev.holdpoint.ports.copies.CopyManifest;
 import dev.holdpoint.ports.copies.StateIdentity;
+import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.StateFloor;
+import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.PendingSettings;
 import dev.holdpoint.settings.SettingsFile;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.KubeServer;
 import dev.holdpoint.testing.MemoryCopyStore;
@@ -346,5 +356,34 @@ class RecoverCommandTest {
 
         Files.writeString(home.resolve("states.key"), newStateKey());
         assertThat(prepare().output()).contains("does not contain the private key");
+    }
+
+    @Test
+    void a_new_cluster_that_accepts_a_shortened_ledger_records_the_lost_roster_and_the_gap() throws Exception {
+        endsAt(7);
+        copy("one", 9, "attestor");
+        ApproverRoster roster = shop.signed(shop.roster(2), "ada", "ben");
+        Files.writeString(file("ApproverRoster"), yaml.asYaml(roster));
+        assertThat(prepare("--accept", Shop.STACK).output()).contains("pauses applies");
+
+        try (ShopWorld empty = new ShopWorld(Files.createDirectory(home.resolve("new")));
+                KubeServer kube = new KubeServer();
+                JGitRepository repository = git.repository()) {
+            kube.client().resource(roster).create();
+            kube.client().resource(shop.signed(prepared(), "ada", "ben")).create();
+            Ledger ledger = new GitLedger(repository, shop.root(), shop.key("attestor2"));
+            new SettingsRecorder(
+                            kube.client(),
+                            empty.ports(),
+                            any -> ledger,
+                            new PendingSettings(new CanonicalSettings(), shop.root()))
+                    .record();
+
+            History history = ledger.read(Optional.empty());
+            assertThat(SettingsSet.of(history).has(roster)).isTrue();
+            assertThat(new Interventions(history).pause(Shop.STACK)).isPresent();
+            assertThat(history.gaps().getFirst().stack(Shop.STACK).orElseThrow().unrecorded())
+                    .isTrue();
+        }
     }
 }

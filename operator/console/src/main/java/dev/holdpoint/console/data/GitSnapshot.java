@@ -57,7 +57,7 @@ public record GitSnapshot(Optional<Fetched> fetched, Optional<String> problem) {
     /** The next checkpoint has removed an entry's files from the branch, and names the commit that has them. */
     private Optional<String> archiveOf(Entry entry) {
         return entries().stream()
-                .skip(entry.number())
+                .dropWhile(it -> it.entry().number() <= entry.number())
                 .flatMap(later -> Checkpoint.archiveOf(later.entry()).stream())
                 .findFirst();
     }

@@ -7,6 +7,7 @@ import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.Intervention;
+import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
@@ -38,7 +39,7 @@ record LedgerItem(
                     case APPROVED, APPLIED -> Badge.good(kind);
                     case REFUSED, FAILED, STOP, KILL, PAUSE -> Badge.bad(kind);
                     case VOTE, REVIEW -> Badge.busy(kind);
-                    case SETTINGS, RESUME, INTENT, ENDED, CHECKPOINT -> Badge.plain(kind);
+                    case SETTINGS, RESUME, INTENT, ENDED, TAKEOVER, CHECKPOINT -> Badge.plain(kind);
                 },
                 sentence(proven),
                 entry.field("Change"),
@@ -61,6 +62,7 @@ record LedgerItem(
                         : it.person() + verb(it.review().decision()) + round + " on the pull request";
             case PlanApproved it -> "Plan of" + round + " approved " + by(it.ballot()) + it.remarks();
             case ChangeRefused it -> "Refused in" + round + ": " + String.join(", ", it.rules());
+            case LedgerGap it -> "Gap: " + it.words();
             case Checkpoint it -> "Checkpoint: applies verify the ledger from here on";
             case Intervention it -> it.words();
             case PodIntended it -> "Apply " + it.place().order() + " granted to its pod";

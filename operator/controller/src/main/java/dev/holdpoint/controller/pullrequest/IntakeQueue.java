@@ -107,6 +107,14 @@ final class IntakeQueue {
         }
     }
 
+    /** Examines all pull requests of a repository again, without the backoff of earlier failures. */
+    void restart(String repository) {
+        Optional.ofNullable(repositories.get(repository)).ifPresent(followed -> {
+            followed.pending.replaceAll((number, any) -> new Attempt());
+            followed.versions = "";
+        });
+    }
+
     /** Starts the work that is due. For one thread. */
     void run(Executor executor) {
         if (listing.isDue()) {

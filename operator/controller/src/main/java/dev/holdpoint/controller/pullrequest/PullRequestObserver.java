@@ -33,6 +33,7 @@ import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -71,7 +72,7 @@ final class PullRequestObserver {
         boolean onSource = PlanHeads.isOnSource(change);
         Optional<Long> known = onSource ? Optional.of(source.number) : Revisions.number(change);
         this.number = known.orElse(0L);
-        this.pull = known.flatMap(this::read);
+        this.pull = known.flatMap(this::read).filter(this::keptItsNumber);
         this.linkedSource = source != null && !onSource && known.isPresent() ? read(source.number) : Optional.empty();
         this.older = new LazyFact<>(() -> revisions.toContinue(change).filter(it -> !isRetried(it)));
         this.inherited = new LazyFact<>(() -> older.get()
@@ -81,6 +82,16 @@ final class PullRequestObserver {
         this.group = new LazyFact<>(() -> ChangeGroup.of(change, parts.changes()));
         this.commands = new LazyFact<>(() -> new CommentCommands.Given(
                 discussion(), CommentCommands.read(discussion()), List.of(change), List.of(context.stack())));
+    }
+
+    /** A forge that was restored from a backup gives the numbers of lost pull requests to new ones. */
+    private boolean keptItsNumber(Forge.PullRequest found) {
+        return !context.predatesGap()
+                || PlanHeads.isOnSource(change)
+                || (found.own()
+                        && found.head()
+                                .equals(Objects.requireNonNullElse(
+                                        change.getStatus().pullRequest.branch, found.head())));
     }
 
     /** Watches first, so that no update between the two calls is lost. */

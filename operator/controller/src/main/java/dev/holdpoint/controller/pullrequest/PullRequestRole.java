@@ -43,6 +43,7 @@ public final class PullRequestRole implements Role {
     private final PullRequestStatusWriter writer;
 
     private final IntakeQueue intake;
+    private final StoppedNotices stopped;
     private final Revisions revisions;
     private final UnappliedChanges unapplied;
     private final List<Lock> locks =
@@ -64,6 +65,7 @@ public final class PullRequestRole implements Role {
         this.writer = parts.writer();
         this.unapplied = unapplied;
         this.intake = new IntakeQueue(parts);
+        this.stopped = new StoppedNotices(parts);
     }
 
     /** Decides for the controller which changes are split. */
@@ -83,6 +85,7 @@ public final class PullRequestRole implements Role {
 
     /** Turns updated pull requests into changes. To be called after each poll, by one thread. */
     public void takeIn(Executor executor) {
+        stopped.update(intake::restart);
         intake.run(executor);
     }
 

@@ -7,18 +7,22 @@ import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.controller.settings.SettingsStatusWriter.Word;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignaturePolicy;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.LedgerStopped;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RepositoryTasks;
+import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.settings.ListedSettings;
 import dev.holdpoint.reconcile.settings.RosterElsewhere;
 import dev.holdpoint.settings.ApplyPreconditions;
 import dev.holdpoint.settings.RosterFloor;
 import dev.holdpoint.settings.SettingsVerifier;
+import dev.holdpoint.settings.StoppedRepository;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -120,8 +124,11 @@ public final class SettingsReporter {
     }
 
     private void read(ChangeRepository repository) {
+        // A restarted operator knows only from the stacks that entries are missing.
+        String name = repository.getMetadata().getName();
+        Map<String, Sha256> seen = LedgerHeads.seenBy(LedgerHeads.states(lister, name));
         try {
-            ledgers.put(uid(repository), ports.ledgers().apply(repository).read(Optional.empty()));
+            ledgers.put(uid(repository), LedgerHeads.read(ports.ledgers().apply(repository), seen));
         } catch (Unavailable | Stalled e) {
             ledgers.remove(uid(repository));
             LOG.warn(
@@ -132,7 +139,13 @@ public final class SettingsReporter {
                 Optional<Long> version =
                         Optional.ofNullable(repository.getStatus()).map(status -> status.inForce);
                 writer.write(
-                        repository, SettingsStatus::new, Word.notInForce(version, "cannot be read: " + e.getMessage()));
+                        repository,
+                        SettingsStatus::new,
+                        Word.notInForce(
+                                version,
+                                e instanceof LedgerStopped stopped
+                                        ? StoppedRepository.message(stopped.fault(), LedgerHeads.newest(lister, name))
+                                        : "cannot be read: " + e.getMessage()));
             }
         }
     }

@@ -5,6 +5,7 @@ import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.ChangeConditions;
+import dev.holdpoint.settings.StoppedRepository;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -54,7 +55,9 @@ final class SettingsStatusWriter {
         }
 
         private List<ChangeConditions.Said> conditions(String message) {
-            String reason = inForce ? "InForce" : "NotInForce";
+            String reason = inForce
+                    ? "InForce"
+                    : StoppedRepository.isStopped(message) ? StoppedRepository.REASON : "NotInForce";
             return Stream.concat(
                             besides.stream(),
                             Stream.of(

@@ -45,6 +45,7 @@ import java.util.Optional;
  * @param turn the change's turn in the plan queue
  * @param mode whether the stack only observes
  * @param draft whether the change is a draft
+ * @param predatesGap whether the signers have continued after lost ledger entries since the change was created
  */
 public record ControllerSnapshot(
         FlowPhase stage,
@@ -80,4 +81,5 @@ public record ControllerSnapshot(
         LazyFact<List<String>> unplannedMembers,
         QueueTurn turn,
         StackMode mode,
-        DraftState draft) {}
+        DraftState draft,
+        boolean predatesGap) {}

@@ -76,7 +76,8 @@ public final class Flow {
                     "superseded by " + seen.supersededBy().get(),
                     Actor.NOBODY);
         }
-        if (seen.expires().isPresent() && !now.isBefore(seen.expires().get())) {
+        if (seen.predatesGap()
+                || seen.expires().filter(end -> !now.isBefore(end)).isPresent()) {
             return decision(new Step.End(FlowPhase.EXPIRED), expired(seen), Actor.NOBODY);
         }
         return switch (seen.settings()) {
@@ -86,6 +87,10 @@ public final class Flow {
     }
 
     static String expired(ControllerSnapshot seen) {
+        if (seen.predatesGap()) {
+            return "expired: the ledger lost entries, which ends all earlier changes; "
+                    + seen.requested().planAgain();
+        }
         if (seen.draft() == DraftState.DRAFT) {
             return DraftFlow.EXPIRED;
         }

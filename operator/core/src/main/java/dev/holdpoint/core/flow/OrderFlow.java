@@ -15,6 +15,9 @@ final class OrderFlow {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return orStop(seen, waits("approved, but its progress cannot be read: " + not.why(), Actor.PLATFORM));
         }
+        if (isOrderLost(seen)) {
+            return orderLost();
+        }
         if (seen.order().isEmpty()) {
             return decision(
                     new AttestStep.Alarm("the change is Approved, but the ledger has no apply order for it"),
@@ -214,7 +217,19 @@ final class OrderFlow {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return orStop(seen, waits("applying, but its progress cannot be read: " + not.why(), Actor.PLATFORM));
         }
-        return orStop(seen, underLock(seen));
+        return isOrderLost(seen) ? orderLost() : orStop(seen, underLock(seen));
+    }
+
+    private static boolean isOrderLost(AttestSnapshot seen) {
+        return seen.order().isEmpty() && seen.endRecorded();
+    }
+
+    private static FlowDecision<AttestStep> orderLost() {
+        String why = "the ledger has ended this change, and no longer has its order";
+        return decision(
+                new AttestStep.MarkFailed(Done.UNKNOWN, why + "; the next plan shows what is left to apply"),
+                why,
+                Actor.REQUESTER);
     }
 
     private static FlowDecision<AttestStep> underLock(AttestSnapshot seen) {

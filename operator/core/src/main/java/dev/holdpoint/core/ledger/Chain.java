@@ -135,7 +135,7 @@ public final class Chain {
     private static Optional<String> take(
             Entry entry, SignedEntry raw, Replay replay, BiPredicate<byte[], String> signed) {
         ProvenHistory before = replay.history();
-        if (entry.number() != before.number() + 1) {
+        if (entry.number() != LedgerGap.numberAfter(before.number(), entry.kind(), entry.fields())) {
             return Optional.of("it says number " + entry.number() + ", its place is " + (before.number() + 1));
         }
         if (!raw.file().equals(LedgerFolder.fileOf(entry))) {

@@ -108,6 +108,7 @@ final class Compaction {
             if (i >= old
                     || heads.contains(digest)
                     || proven.fact() instanceof SettingsRecorded
+                    || proven.fact() instanceof LedgerGap
                     || pauses.contains(proven.fact())) {
                 kept.set(i);
                 changeOf(proven).ifPresent(changes::add);
@@ -147,6 +148,12 @@ final class Compaction {
             }
         } else if (proven.fact() instanceof ChangeEnded end) {
             end.order().ifPresent(order -> ended(end, order.place()));
+        } else if (proven.fact() instanceof LedgerGap) {
+            // OrderHistory starts again after a lost apply.
+            baselines.values().forEach(baseline -> {
+                baseline.summed = false;
+                baseline.imported.clear();
+            });
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /**
  * One decision, as text that a person can read and a program reads back byte for byte.
  *
- * @param number from 1, without gaps
+ * @param number from 1; only a {@link LedgerGap} skips numbers
  * @param previous digest of the entry before; all zeros for the first
  * @param time by the attestor's clock
  * @param kind what is recorded

@@ -32,6 +32,8 @@ public enum EntryKind {
     PAUSE,
     /** A person resumed applies. */
     RESUME,
+    /** The signers continued after entries were lost. */
+    TAKEOVER,
     /** The earlier entries that later decisions need. */
     CHECKPOINT;
 

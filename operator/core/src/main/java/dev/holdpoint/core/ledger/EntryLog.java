@@ -34,6 +34,8 @@ final class EntryLog {
         record Settings(String kind, String name) implements Key {}
 
         record Pauses() implements Key {}
+
+        record Gaps() implements Key {}
     }
 
     /** The positions of one key, newest first. */
@@ -114,6 +116,7 @@ final class EntryLog {
                     case ReviewWitnessed it -> List.of();
                     case ChangeRefused it -> List.of();
                     case Intervention it -> it.action().endsApply() ? List.of() : List.of(new Key.Pauses());
+                    case LedgerGap it -> List.of(new Key.Gaps(), new Key.Pauses());
                     case Checkpoint it -> List.of();
                 });
         return keys;
@@ -126,15 +129,17 @@ final class EntryLog {
 
     /** The facts of one type under a key, newest first. */
     <T extends Fact> Stream<T> newest(Key key, Class<T> type) {
+        return newest(key).map(Proven::fact).filter(type::isInstance).map(type::cast);
+    }
+
+    Stream<Proven> newest(Key key) {
         Positions last;
         synchronized (storage) {
             last = storage.index.get(key);
         }
         return Stream.iterate(last, Objects::nonNull, it -> it.earlier)
                 .filter(it -> it.at < entries.size())
-                .map(it -> entries.get(it.at).fact())
-                .filter(type::isInstance)
-                .map(type::cast);
+                .map(it -> entries.get(it.at));
     }
 
     boolean has(Key key) {

@@ -17,6 +17,7 @@ public sealed interface Fact
                 PodIntended,
                 ChangeEnded,
                 Intervention,
+                LedgerGap,
                 Checkpoint {
 
     /** Which kind of entry holds it. */
@@ -51,6 +52,7 @@ public sealed interface Fact
                 case INTENT -> PodIntended.read(in);
                 case APPLIED, FAILED, ENDED -> ChangeEnded.read(in);
                 case STOP, KILL, PAUSE, RESUME -> Intervention.read(in);
+                case TAKEOVER -> LedgerGap.read(in);
                 case CHECKPOINT -> Checkpoint.read(in);
             };
             // One spelling: what would be written differently, or says more, is not what we wrote.

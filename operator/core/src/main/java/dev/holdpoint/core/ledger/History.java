@@ -53,8 +53,20 @@ public interface History {
     default Entry next(Instant now, EntryKind kind, Map<String, String> fields, Map<String, byte[]> attachments) {
         SortedMap<String, Sha256> digests = new TreeMap<>();
         attachments.forEach((name, bytes) -> digests.put(name, Sha256.of(bytes)));
-        return new Entry(number() + 1, head(), timeOfNext(now), kind, new TreeMap<>(fields), digests);
+        return new Entry(
+                LedgerGap.numberAfter(number(), kind, fields),
+                head(),
+                timeOfNext(now),
+                kind,
+                new TreeMap<>(fields),
+                digests);
     }
+
+    /** The takeovers after lost entries, newest first. */
+    List<LedgerGap> gaps();
+
+    /** The time of the newest gap; {@link Instant#MIN} when there is none. */
+    Instant continuedAt();
 
     /** What is recorded about the votes of one round. */
     Recorded recorded(String changeUid, int round);
@@ -98,11 +110,11 @@ public interface History {
     /** Whether it is recorded that this round was refused. */
     boolean refused(String changeUid, int round);
 
-    /** Whether one of its entries is the end of this change. Enough for a change that has an entry; else see {@link #isArchived}. */
+    /** Whether the change has an end, or an entry before a gap. Enough for a change that has an entry; else see {@link #isArchived}. */
     boolean ended(String changeUid);
 
     /**
-     * Whether the last checkpoint says that this change has ended, and has left out its entries.
+     * Whether the last checkpoint says that this change has ended, and has left out its entries; or a gap has ended it.
      *
      * @param created by the API server's clock
      */

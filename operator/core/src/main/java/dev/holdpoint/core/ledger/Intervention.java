@@ -28,11 +28,23 @@ public record Intervention(
 
         /** Rests on the attestor's signature, as a forge review does. */
         record Comment(ForgeAccount account, long id) implements Evidence {}
+
+        /** A {@link LedgerGap} implies the pause, which has no entry of its own. */
+        record Takeover() implements Evidence {}
+
+        /** The person who asked, if the roster lets them. */
+        default Parsed<String> person(Roster roster, String stack, Instant time) {
+            return switch (this) {
+                case Tag(var tag) -> InterventionRequest.signer(tag, roster, stack, time);
+                case Comment(var account, var id) -> InterventionRequest.commenter(account, roster, stack);
+                case Takeover takeover -> new Parsed.Bad<>("a takeover is not one person's request");
+            };
+        }
     }
 
     public Intervention {
         FactReader.demand(action.endsApply() == change.isPresent(), "a stop names a change, and a pause names none");
-        FactReader.demand(action.endsApply() || evidence instanceof Evidence.Tag, "a pause is signed");
+        FactReader.demand(action.endsApply() || !(evidence instanceof Evidence.Comment), "a pause is signed");
     }
 
     static Intervention read(FactReader in) {
@@ -68,6 +80,7 @@ public record Intervention(
                 Map.of("Change", it.change(), "Change-UID", it.uid(), "Round", Integer.toString(it.round()))));
         fields.putAll(
                 switch (evidence) {
+                    case Evidence.Takeover takeover -> Map.of();
                     case Evidence.Tag(var tag) -> Map.of("Tag", tag.ref());
                     case Evidence.Comment(var account, var id) ->
                         Map.of(
@@ -115,10 +128,7 @@ public record Intervention(
                         .isEmpty()) {
             return Optional.of("its tag asks for something else");
         }
-        return switch (switch (evidence) {
-            case Evidence.Tag(var tag) -> InterventionRequest.signer(tag, roster, stack, time);
-            case Evidence.Comment(var account, var id) -> InterventionRequest.commenter(account, roster, stack);
-        }) {
+        return switch (evidence.person(roster, stack, time)) {
             case Parsed.Bad<String>(var why) -> Optional.of(why);
             case Parsed.Ok<String>(var who) ->
                 who.equals(person) ? Optional.empty() : Optional.of("it names " + person + ", but " + who + " asked");

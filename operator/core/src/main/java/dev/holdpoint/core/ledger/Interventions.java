@@ -42,7 +42,8 @@ public record Interventions(History history) {
         return Proven.upTo(entries, request.anchor())
                 .filter(before -> !before.isEmpty())
                 .filter(before -> entries.subList(before.size(), entries.size()).stream()
-                        .noneMatch(later -> later.fact() instanceof Intervention it && overlaps(it, request)))
+                        .noneMatch(later -> later.fact() instanceof LedgerGap
+                                || (later.fact() instanceof Intervention it && overlaps(it, request))))
                 .isPresent();
     }
 

@@ -47,7 +47,13 @@ public record OrderHistory(History history, String stack, String uid, Instant pl
      */
     public EarlierOrders read(List<Proven> ledger, int round, long serial, Predicate<StackApply> continued) {
         // An earlier round of this change may have the stack's first summary, the only one with the types from before.
-        List<PlanApproved> orders = since(Instant.MIN)
+        // A lost apply may have imported any type, so the summaries start again after it.
+        Instant start = ledger.reversed().stream()
+                .filter(it -> LedgerGap.lostApplyOf(stack, it))
+                .map(it -> it.entry().time())
+                .findFirst()
+                .orElse(Instant.MIN);
+        List<PlanApproved> orders = since(start)
                 .filter(it -> isOther(it) || it.template().round() < round)
                 .toList();
         return new EarlierOrders(

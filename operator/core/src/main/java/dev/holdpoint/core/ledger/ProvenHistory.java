@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Answers from entries that {@link Chain} has proven. Immutable. */
 final class ProvenHistory implements History {
@@ -218,16 +219,38 @@ final class ProvenHistory implements History {
 
     @Override
     public long lastOrder(String stack) {
-        return log().newest(new EntryLog.Key.Orders(stack), PlanApproved.class)
+        long recorded = log().newest(new EntryLog.Key.Orders(stack), PlanApproved.class)
                 .map(it -> it.place().order())
                 .findFirst()
                 .orElse(0L);
+        return atGaps(stack).map(LedgerGap.Stack::order).reduce(recorded, Math::max);
+    }
+
+    private Stream<LedgerGap.Stack> atGaps(String stack) {
+        return gaps().stream().flatMap(gap -> gap.stack(stack).stream());
+    }
+
+    @Override
+    public List<LedgerGap> gaps() {
+        return log().newest(new EntryLog.Key.Gaps(), LedgerGap.class).toList();
+    }
+
+    private Optional<Entry> lastGap() {
+        return log().newest(new EntryLog.Key.Gaps()).map(Proven::entry).findFirst();
+    }
+
+    @Override
+    public Instant continuedAt() {
+        return lastGap().map(Entry::time).orElse(Instant.MIN);
     }
 
     @Override
     public Optional<ChangeEnded.StateMove> lastState(String stack) {
-        return log().newest(new EntryLog.Key.Ends(stack), ChangeEnded.class)
-                .flatMap(end -> end.state().stream())
+        return Stream.concat(
+                        log().newest(new EntryLog.Key.Ends(stack), ChangeEnded.class)
+                                .map(ChangeEnded::state),
+                        atGaps(stack).map(LedgerGap.Stack::state))
+                .flatMap(Optional::stream)
                 .reduce((later, earlier) -> later.serialAfter() > earlier.serialAfter() ? later : earlier);
     }
 
@@ -247,7 +270,9 @@ final class ProvenHistory implements History {
 
     @Override
     public List<Intervention> pauses() {
-        return log().newest(new EntryLog.Key.Pauses(), Intervention.class).toList();
+        return log().newest(new EntryLog.Key.Pauses(), Fact.class)
+                .map(it -> it instanceof LedgerGap gap ? gap.pause() : (Intervention) it)
+                .toList();
     }
 
     @Override
@@ -258,14 +283,19 @@ final class ProvenHistory implements History {
 
     @Override
     public boolean ended(String changeUid) {
-        return !of(changeUid, ChangeEnded.class).isEmpty();
+        return !of(changeUid, ChangeEnded.class).isEmpty()
+                || lastGap()
+                        .filter(gap -> log().newest(new EntryLog.Key.Change(changeUid))
+                                .anyMatch(it -> it.entry().number() < gap.number()))
+                        .isPresent();
     }
 
     @Override
     public boolean isArchived(String changeUid, Instant created) {
-        return created.isBefore(cut.horizon)
-                && !cut.open.contains(changeUid)
-                && !current.has(new EntryLog.Key.Change(changeUid));
+        return created.isBefore(continuedAt())
+                || (created.isBefore(cut.horizon)
+                        && !cut.open.contains(changeUid)
+                        && !current.has(new EntryLog.Key.Change(changeUid)));
     }
 
     @Override

@@ -46,6 +46,9 @@ public record StackApply(PlanApproved approved, SettingsDocument settings, Resul
                 numbered.put(approved.place(), new StackApply(approved, settings, Result.RUNNING, 0, Instant.EPOCH));
             } else if (fact instanceof PodIntended(var place, var pod) && numbered.containsKey(place)) {
                 started.put(place.order(), numbered.get(place).at(proven, Result.RUNNING));
+            } else if (fact instanceof LedgerGap) {
+                started.replaceAll(
+                        (order, apply) -> apply.result == Result.RUNNING ? apply.at(proven, Result.FAILED) : apply);
             } else if (fact instanceof ChangeEnded ended) {
                 ended.order()
                         .map(ChangeEnded.Order::place)
@@ -60,7 +63,9 @@ public record StackApply(PlanApproved approved, SettingsDocument settings, Resul
         return List.copyOf(started.values());
     }
 
-    /** The same back to the first order that a checkpoint left out, because an apply before that gap may have been undone in it. */
+    /**
+     * The same back to the first order that a checkpoint left out or the ledger lost, because that order may have undone an earlier one.
+     */
     public static List<StackApply> unbroken(History history, String stack) {
         long first = history.lastOrder(stack);
         while (first > 1
@@ -68,7 +73,13 @@ public record StackApply(PlanApproved approved, SettingsDocument settings, Resul
             first--;
         }
         long from = history.checkpoint() == 0 ? 0 : first;
+        long lost = history.proven().stream()
+                .filter(it -> LedgerGap.lostApplyOf(stack, it))
+                .mapToLong(it -> it.entry().number())
+                .max()
+                .orElse(0);
         return of(history.proven(), stack).stream()
+                .filter(apply -> apply.entry > lost)
                 .filter(apply -> apply.approved.place().order() >= from)
                 .toList();
     }
@@ -85,6 +96,11 @@ public record StackApply(PlanApproved approved, SettingsDocument settings, Resul
     private StackApply at(Proven proven, Result now) {
         return new StackApply(
                 approved, settings, now, proven.entry().number(), proven.entry().time());
+    }
+
+    /** The same as if it had ended no earlier than this, for a waiting time that starts again. */
+    public StackApply notBefore(Instant start) {
+        return time.isBefore(start) ? new StackApply(approved, settings, result, entry, start) : this;
     }
 
     public StackApply unmerged() {

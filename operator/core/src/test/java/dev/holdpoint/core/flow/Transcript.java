@@ -99,7 +99,8 @@ final class Transcript {
                     default -> new QueueTurn.Waiting(Integer.parseInt(f.get("position")));
                 },
                 mode(f),
-                DraftState.valueOf(f.getOrDefault("draft", "NONE")));
+                DraftState.valueOf(f.getOrDefault("draft", "NONE")),
+                "yes".equals(f.get("gap")));
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {

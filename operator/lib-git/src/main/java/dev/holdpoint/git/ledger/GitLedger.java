@@ -89,6 +89,11 @@ public final class GitLedger implements Ledger {
         return branch.newestFirst();
     }
 
+    @Override
+    public Ledger afresh() {
+        return new GitLedger(branch.afresh(), signer);
+    }
+
     private LedgerBranch.State commit(LedgerBranch.State state, Draft draft) {
         demandOurKey(state, draft.kind());
         SignedEntry entry = signed(state, draft);

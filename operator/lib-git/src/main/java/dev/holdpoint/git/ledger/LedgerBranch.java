@@ -1,5 +1,6 @@
 package dev.holdpoint.git.ledger;
 
+import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Entry;
@@ -7,10 +8,11 @@ import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.SignedEntry;
+import dev.holdpoint.ports.LedgerStopped;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
-import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.settings.audit.LedgerProof;
 import dev.holdpoint.settings.audit.RecordedSettings;
 import java.util.List;
@@ -28,11 +30,15 @@ final class LedgerBranch {
     private final Repository remote;
     private final Repository repository;
     private final LedgerPages pages;
+    private final Sha256 root;
     private final LedgerProof proof;
     private final LedgerArchive archive;
     private final Supplier<LedgerProof.Result.Sound> nothing;
     private final Optional<SshPublicKey> attestor;
     private Optional<State> proven = Optional.empty();
+
+    /** The last commit that {@link #afterRewrite} did not accept. */
+    private String refused = "";
 
     /**
      * @param nothing the empty ledger, whose kind decides whether entries are forgotten at a checkpoint
@@ -46,6 +52,7 @@ final class LedgerBranch {
         this.nothing = nothing;
         this.attestor = attestor;
         this.remote = remote;
+        this.root = root;
         this.repository = remote.ledger();
         this.pages = new LedgerPages(repository);
         this.archive = new LedgerArchive(repository, pages);
@@ -114,6 +121,7 @@ final class LedgerBranch {
     /** A checkpoint carries the heads that the cluster remembered then. A cluster that was restored from a backup has older ones. */
     private boolean contains(History history, Sha256 head) {
         return history.contains(head)
+                || history.gaps().stream().anyMatch(gap -> gap.abandons(head))
                 || checkpoint(history).filter(it -> archive.contains(it, head)).isPresent();
     }
 
@@ -127,8 +135,8 @@ final class LedgerBranch {
             proven = Optional.of(prove(seen));
         }
         if (known.isPresent() && !contains(proven.get().history(), known.get())) {
-            throw new Stalled("the ledger does not contain the head " + known.get()
-                    + " that the cluster remembers: it was rewritten, cut or rolled back." + LedgerPages.ADVICE);
+            throw new LedgerStopped("the ledger does not contain the head " + known.get()
+                    + " that the cluster remembers: it was rewritten, cut or rolled back");
         }
         return proven.get();
     }
@@ -163,17 +171,47 @@ final class LedgerBranch {
         Optional<String> before = proven.flatMap(State::commit);
         if (commit.isEmpty()) {
             if (before.isPresent()) {
-                throw new Stalled("the branch of the ledger is gone; its last known commit was " + before.get() + "."
-                        + LedgerPages.ADVICE);
+                throw new LedgerStopped("the branch of the ledger is gone; its last known commit was " + before.get());
             }
             return new State(commit, nothing.get());
         }
         if (before.isPresent() && !repository.contains(commit.get(), before.get())) {
-            throw new Stalled("the ledger was rewritten: its branch does not contain " + before.get()
-                    + " any more, which it pointed at earlier." + LedgerPages.ADVICE);
+            return afterRewrite(commit.get())
+                    .orElseThrow(() ->
+                            new LedgerStopped("the ledger was rewritten: its branch no longer contains the commit "
+                                    + before.get() + ", as after a restore from a backup or `git filter-repo`"));
         }
         Optional<LedgerProof.Result.Sound> resumed = before.isEmpty() ? resume(commit.get()) : Optional.empty();
         return new State(commit, resumed.orElseGet(() -> replay(before, commit.get())));
+    }
+
+    /** The same branch for a reader that has seen nothing yet. */
+    LedgerBranch afresh() {
+        return new LedgerBranch(remote, root, nothing, attestor);
+    }
+
+    /** A branch that replaced the proven one counts only with a later takeover, and with the newest roster that was proven. */
+    private Optional<State> afterRewrite(String commit) {
+        if (commit.equals(refused)) {
+            return Optional.empty();
+        }
+        History known = proven.orElseThrow().history();
+        Optional<State> next = Optional.of(afresh().prove(Optional.of(commit)))
+                .filter(it -> it.history().gaps().stream().anyMatch(gap -> gap.number() > known.number()))
+                .filter(it -> rosters(known)
+                        .limit(1)
+                        .allMatch(last -> rosters(it.history()).anyMatch(last::equals)));
+        refused = next.isEmpty() ? commit : "";
+        return next;
+    }
+
+    /** The fingerprints of the recorded rosters, newest first. */
+    private static Stream<Sha256> rosters(History history) {
+        return history.proven().reversed().stream()
+                .flatMap(it -> it.fact() instanceof SettingsRecorded(var document)
+                                && document.id().kind().equals(SignaturePolicy.ROSTER)
+                        ? Stream.of(document.fingerprint())
+                        : Stream.empty());
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SignedEntry;
 import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.LedgerStopped;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import java.time.Instant;
@@ -30,13 +31,8 @@ record LedgerPages(Repository repository, int most) {
         this(repository, Repository.MAX_TOUCHED);
     }
 
-    static final String ADVICE = " Nothing is approved or applied until an administrator has compared the branch "
-            + LedgerFolder.BRANCH
-            + " with an older clone (`holdpoint verify` names the invalid entry) and restored it; it is never force-pushed"
-            + " by Holdpoint.";
-
     static Stalled broken(String file, String why) {
-        return new Stalled("the ledger is invalid at " + file + ": " + why + "." + ADVICE);
+        return new LedgerStopped("the ledger is invalid at " + file + ": " + why);
     }
 
     /**

@@ -56,6 +56,11 @@ public final class PunctualLedger implements Ledger {
         return ledger.newestFirst();
     }
 
+    @Override
+    public Ledger afresh() {
+        return new PunctualLedger(ledger.afresh(), server);
+    }
+
     private void demandPunctual(Instant now) {
         Instant there = server.now()
                 .orElseThrow(() ->

@@ -78,9 +78,14 @@ public final class AllowedCommit {
         return Repository.HELD + "_baselines/" + context.stack();
     }
 
-    /** The message up to the person's name. It names the stack and its last order, so that a record counts neither for another stack nor after a time of enforcing. */
+    /** The message up to the person's name. It names the stack and its last order, so that a record counts neither for another stack nor after a time of enforcing or a restore of the forge. */
     private static String message(ChangeContext context) {
         return "Baseline of " + context.stack() + "\n\nHoldpoint-Last-Order: "
-                + context.history().lastOrder(context.stack()) + "\nHoldpoint-Allowed-By: ";
+                + context.history().lastOrder(context.stack())
+                + context.history().gaps().stream()
+                        .findFirst()
+                        .map(gap -> "\nHoldpoint-Takeover: " + gap.number())
+                        .orElse("")
+                + "\nHoldpoint-Allowed-By: ";
     }
 }

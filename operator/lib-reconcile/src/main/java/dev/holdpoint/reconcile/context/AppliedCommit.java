@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile.context;
 
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
@@ -40,7 +41,16 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, O
     public static Map<String, AppliedCommit> byStack(History history, List<Proven> entries, Refs refs) {
         Map<String, AppliedCommit> last = new HashMap<>();
         for (Proven entry : entries) {
-            if (entry.fact() instanceof ChangeEnded ended
+            if (entry.fact() instanceof LedgerGap gap) {
+                gap.stacks().stream()
+                        .filter(LedgerGap.Stack::unrecorded)
+                        .forEach(it -> last.put(
+                                it.name(),
+                                new AppliedCommit(
+                                        it.appliedCommit().orElse("0".repeat(40)),
+                                        it.mergeCommit(),
+                                        refs.at(Repository.APPLIED))));
+            } else if (entry.fact() instanceof ChangeEnded ended
                     && history.isFullApply(ended)
                     && ended.restoredFrom().isEmpty()) {
                 ended.order()

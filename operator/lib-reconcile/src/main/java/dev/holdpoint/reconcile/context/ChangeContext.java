@@ -108,6 +108,12 @@ public record ChangeContext(
         return history.ended(uid()) || isArchived(history, change);
     }
 
+    /** Whether the change is older than a takeover after lost entries, which has ended it. */
+    public boolean predatesGap() {
+        return !history.gaps().isEmpty()
+                && Instant.parse(change.getMetadata().getCreationTimestamp()).isBefore(history.continuedAt());
+    }
+
     /** The status message of an approved change, if a person has paused its stack's applies. */
     public Optional<String> pause() {
         return new Interventions(history)
@@ -118,7 +124,7 @@ public record ChangeContext(
 
     /** See {@link History#isArchived}. */
     public static boolean isArchived(History history, InfrastructureChange change) {
-        return history.checkpoint() > 0
+        return (history.checkpoint() > 0 || !history.gaps().isEmpty())
                 && history.isArchived(
                         change.getMetadata().getUid(),
                         Instant.parse(change.getMetadata().getCreationTimestamp()));

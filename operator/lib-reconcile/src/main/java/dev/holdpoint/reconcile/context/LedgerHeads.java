@@ -5,9 +5,13 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.LedgerStopped;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.reconcile.Lister;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +41,37 @@ public final class LedgerHeads {
             stateStore.find(name).flatMap(LedgerHeads::of).ifPresent(head -> seen.put(name, head));
         }
         return seen;
+    }
+
+    /** The StackStates of a repository's stacks, by stack. */
+    public static SortedMap<String, StackState> states(Lister lister, String repository) {
+        SortedMap<String, StackState> states = new TreeMap<>();
+        for (InfrastructureStack stack : lister.list(InfrastructureStack.class)) {
+            if (stack.getSpec().repository.equals(repository)) {
+                String name = stack.getMetadata().getName();
+                lister.find(StackState.class, name).ifPresent(state -> states.put(name, state));
+            }
+        }
+        return states;
+    }
+
+    /** The heads that these stacks have seen, by stack. */
+    public static SortedMap<String, Sha256> seenBy(Map<String, StackState> states) {
+        SortedMap<String, Sha256> seen = new TreeMap<>();
+        states.forEach((name, state) -> of(state).ifPresent(head -> seen.put(name, head)));
+        return seen;
+    }
+
+    /** The newest entry that any stack of a repository has seen. */
+    public static Optional<Sha256> newest(Lister lister, String repository) {
+        return furthest(states(lister, repository).values()).flatMap(LedgerHeads::of);
+    }
+
+    /** The stack that has seen the newest entry. */
+    public static Optional<StackState> furthest(Collection<StackState> states) {
+        return states.stream()
+                .filter(it -> of(it).isPresent())
+                .max(Comparator.comparing(it -> it.getStatus().ledger.number));
     }
 
     /**
@@ -69,11 +104,9 @@ public final class LedgerHeads {
     public static History read(LedgerReader ledger, String stack, Sha256 head) {
         try {
             return ledger.read(Optional.of(head));
-        } catch (Stalled e) {
-            throw new Stalled(
-                    "the ledger must have all that the stack " + stack
-                            + " has seen of it, also when the repository has moved: " + e.getMessage(),
-                    e);
+        } catch (LedgerStopped e) {
+            throw new LedgerStopped("the ledger must have all that the stack " + stack
+                    + " has seen of it, also when the repository has moved: " + e.fault());
         }
     }
 }

@@ -13,6 +13,7 @@ import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.ports.ForgeAudit.Problem;
+import dev.holdpoint.ports.LedgerStopped;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Lister;
@@ -119,6 +120,9 @@ public final class ForgeAuditor implements Runnable {
         History history;
         try {
             history = ports.ledgers().apply(repository).read(Optional.empty());
+        } catch (LedgerStopped e) {
+            // The repository's status reports that, and the account is not its cause.
+            return;
         } catch (Stalled | Unavailable e) {
             write(repository, unreadable(repository, e));
             throw e;

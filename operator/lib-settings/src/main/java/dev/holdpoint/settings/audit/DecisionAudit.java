@@ -21,6 +21,7 @@ import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.KeptRound;
+import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
@@ -79,8 +80,9 @@ public final class DecisionAudit {
         DecisionAudit audit = new DecisionAudit(settings);
         List<Objection> objections = new ArrayList<>();
         List<Proven> entries = history.proven();
-        for (Proven proven : entries) {
-            audit.before = entries.subList(0, (int) proven.entry().number() - 1);
+        for (int i = 0; i < entries.size(); i++) {
+            Proven proven = entries.get(i);
+            audit.before = entries.subList(0, i);
             long number = proven.entry().number();
             audit.objection(proven, number).ifPresent(why -> objections.add(new Objection(number, why)));
         }
@@ -114,6 +116,7 @@ public final class DecisionAudit {
             case PodIntended it -> Optional.empty();
             case ChangeRefused it -> Optional.empty();
             case ChangeEnded it -> Optional.empty();
+            case LedgerGap it -> Optional.empty();
             case Checkpoint it -> Optional.empty();
         };
     }

@@ -101,14 +101,13 @@ public record LedgerProof(Optional<Sha256> root) {
     private Result signed(
             Result.Sound before, List<Proven> came, List<SignedEntry> more, History history, boolean anchored) {
         return switch (RecordedSettings.extend(before.settings(), came, root.orElseGet(() -> ownRoot(history)))) {
-            case RecordedSettings.Result.Broken(var number, var why) ->
-                new Result.Broken(fileOf(history, (int) number), why);
+            case RecordedSettings.Result.Broken(var number, var why) -> new Result.Broken(fileOf(history, number), why);
             case RecordedSettings.Result.Proven(var settings) ->
                 signatures(before.early(), more, new Result.Sound(history, settings, List.of(), anchored));
         };
     }
 
-    private static String fileOf(History history, int number) {
+    private static String fileOf(History history, long number) {
         return history.proven().stream()
                 .map(Proven::entry)
                 .filter(entry -> entry.number() == number)
@@ -130,21 +129,23 @@ public record LedgerProof(Optional<Sha256> root) {
     /** @param early keys on the entries before, where nobody could say yet whether they are the right ones */
     private static Result signatures(List<SshPublicKey> early, List<SignedEntry> more, Result.Sound sound) {
         List<SshPublicKey> keys = new ArrayList<>(early);
-        int first = (int) sound.history().number() - more.size() - early.size() + 1;
+        List<Proven> entries = sound.history().proven();
+        int first = entries.size() - more.size() - early.size();
         for (int i = 0; i < early.size() + more.size(); i++) {
+            long number = entries.get(first + i).entry().number();
             if (i >= early.size()) {
                 switch (signer(more.get(i - early.size()))) {
                     case Parsed.Bad<SshPublicKey>(var reason) -> {
-                        return unsigned(sound, first + i, reason);
+                        return unsigned(sound, number, reason);
                     }
                     case Parsed.Ok<SshPublicKey>(var key) -> keys.add(key);
                 }
             }
-            Set<SshPublicKey> rightful = sound.settings().signersOf(first + i);
+            Set<SshPublicKey> rightful = sound.settings().signersOf(number);
             if (!rightful.isEmpty() && !rightful.contains(keys.get(i))) {
                 return unsigned(
                         sound,
-                        first + i,
+                        number,
                         "it is signed with " + keys.get(i).fingerprint()
                                 + ", which the repository's settings did not name then");
             }
@@ -154,7 +155,7 @@ public record LedgerProof(Optional<Sha256> root) {
                 : new Result.Sound(sound.history(), sound.settings(), keys, sound.anchored());
     }
 
-    private static Result unsigned(Result.Sound sound, int number, String why) {
+    private static Result unsigned(Result.Sound sound, long number, String why) {
         return new Result.Broken(fileOf(sound.history(), number), "the attestor did not sign it: " + why);
     }
 

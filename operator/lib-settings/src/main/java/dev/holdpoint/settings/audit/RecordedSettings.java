@@ -7,9 +7,11 @@ import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.Takeovers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,11 @@ public final class RecordedSettings {
     private final TreeMap<Long, SshPublicKey> attestors = new TreeMap<>();
     private Optional<SettingsDocument> roster = Optional.empty();
     private Optional<String> repository = Optional.empty();
+
+    private long lastGap;
+
+    /** The version of the repository whose gap is not recorded yet. Only other settings may come between the two. */
+    private Optional<SettingsDocument> takeover = Optional.empty();
 
     private RecordedSettings() {}
 
@@ -57,6 +64,8 @@ public final class RecordedSettings {
         settings.attestors.putAll(before.attestors);
         settings.roster = before.roster;
         settings.repository = before.repository;
+        settings.lastGap = before.lastGap;
+        settings.takeover = before.takeover;
         for (Proven proven : more) {
             List<String> problems = settings.take(proven, root);
             if (!problems.isEmpty()) {
@@ -68,7 +77,13 @@ public final class RecordedSettings {
 
     private List<String> take(Proven proven, Sha256 root) {
         long number = proven.entry().number();
+        if (proven.fact() instanceof LedgerGap gap) {
+            return gap(gap);
+        }
         if (!(proven.fact() instanceof SettingsRecorded(var document))) {
+            if (takeover.isPresent()) {
+                return List.of("the takeover of " + takeover.get().id() + " must be recorded first");
+            }
             return attestors.isEmpty()
                     ? List.of("it was recorded before the settings of its repository, which name who may record")
                     : List.of();
@@ -87,6 +102,22 @@ public final class RecordedSettings {
             case Standing.InForce in ->
                 document.id().kind().equals(REPOSITORY) ? repository(number, document) : List.of();
         };
+    }
+
+    /** The roster that counts is the one after the lost settings, so a signer who was removed in the gap cannot sign for it. */
+    private List<String> gap(LedgerGap gap) {
+        try {
+            if (!takeover.flatMap(Takeovers::repository).flatMap(Takeovers::gap).equals(Optional.of(gap))) {
+                return List.of("no signed version of the repository names this takeover");
+            }
+        } catch (IllegalArgumentException e) {
+            return List.of("the signed takeover is not valid: " + e.getMessage());
+        }
+        Standing standing = SignaturePolicy.settings(
+                takeover.orElseThrow(), Optional.empty(), rosters.lastEntry().getValue());
+        takeover = Optional.empty();
+        lastGap = gap.number();
+        return standing instanceof Standing.NotInForce(var reasons) ? reasons : List.of();
     }
 
     private List<String> roster(long number, SettingsDocument document, Sha256 root) {
@@ -120,6 +151,9 @@ public final class RecordedSettings {
             case Parsed.Ok<SshPublicKey>(var key) -> {
                 repository = Optional.of(document.id().name());
                 attestors.put(number, key);
+                if (Takeovers.gapNumber(document) > lastGap) {
+                    takeover = Optional.of(document);
+                }
                 yield List.of();
             }
         };

@@ -85,7 +85,8 @@ record ControllerModel(World world, Change change) {
                 fact(List.of()),
                 change.queued ? new QueueTurn.Granted() : new QueueTurn.Outside(),
                 StackMode.ENFORCE,
-                DraftState.NONE);
+                DraftState.NONE,
+                false);
     }
 
     private Optional<Hold> perform(Step step) {

@@ -1,0 +1,210 @@
+package dev.holdpoint.cli.recover;
+
+import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.LedgerHead;
+import dev.holdpoint.api.RecoverySpec;
+import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.settings.DocumentEditor;
+import dev.holdpoint.cli.settings.SettingsFolder;
+import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsTree;
+import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.approval.SignaturePolicy;
+import dev.holdpoint.core.approval.Standing;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.StoppedRepository;
+import dev.holdpoint.settings.Takeovers;
+import dev.holdpoint.settings.audit.LedgerProof;
+import dev.holdpoint.settings.proposal.SettingsSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Prepares the takeover with which a cluster keeps its keys and states, and continues a ledger that has lost entries. */
+final class SameClusterTakeover {
+    private final CanonicalSettings texts = new CanonicalSettings();
+    private final KubernetesClient client;
+    private final SettingsInput input;
+    private final InstallFolder folder;
+    private final Consumer<String> say;
+    private final SettingsSet cluster;
+
+    SameClusterTakeover(KubernetesClient client, SettingsInput input, InstallFolder folder, Consumer<String> say) {
+        this.client = client;
+        this.input = input;
+        this.folder = folder;
+        this.say = say;
+        this.cluster =
+                new SettingsSet(Stream.of(
+                                ApproverRoster.class,
+                                ChangeRepository.class,
+                                ChangePolicy.class,
+                                DeletionGuard.class,
+                                InfrastructureStack.class)
+                        .<HasMetadata>flatMap(kind -> KubeFailure.of(
+                                "list the " + HasMetadata.getPlural(kind),
+                                () -> client.resources(kind).list().getItems())
+                                .stream())
+                        .toList());
+    }
+
+    /** Writes the cluster's settings into the folder, and the next version of each stopped repository. */
+    void prepare(RecoverySource source, boolean dryRun, String clusterFlags) {
+        List<ChangeRepository> stopped = cluster.all(ChangeRepository.class).stream()
+                .filter(it -> StoppedRepository.of(it).isPresent())
+                .toList();
+        if (stopped.isEmpty()) {
+            throw new UserError(
+                    Exit.REFUSED,
+                    "no repository of this cluster is stopped, so there is nothing to take over; see `holdpoint doctor`");
+        }
+        List<HasMetadata> signed =
+                cluster.all(HasMetadata.class).stream().filter(this::isSigned).toList();
+        Stream.concat(Stream.of(cluster.people()), stopped.stream())
+                .filter(it -> !signed.contains(it))
+                .findFirst()
+                .ifPresent(it -> {
+                    throw new UserError(
+                            Exit.REFUSED,
+                            "the cluster's version of " + SettingsSet.key(it)
+                                    + " was never in force. Find out who applied it, and put a signed one back.");
+                });
+        List<RecoverySpec> drafts =
+                stopped.stream().map(it -> draft(it, source.ledger(it), signed)).toList();
+        say.accept(GapDraft.EFFECTS);
+        if (dryRun) {
+            say.accept("Nothing was written, because this is a dry run.");
+            return;
+        }
+        SettingsTree tree = new SettingsTree(
+                input, folder.settings(), SettingsFolder.files(input, folder.settings()), cluster.people());
+        requireNoEdits(tree, signed);
+        tree.catchUp(signed)
+                .forEach(it ->
+                        say.accept("Wrote the cluster's " + texts.document(it).id() + "."));
+        for (int i = 0; i < stopped.size(); i++) {
+            write(tree, stopped.get(i), drafts.get(i));
+        }
+        String dir = ShellWord.of(folder.root());
+        say.accept("");
+        say.accept("Next:");
+        say.accept("  1. Each settings signer reads the diff and runs: holdpoint settings sign -f " + dir);
+        say.accept("  2. holdpoint install " + dir + clusterFlags);
+        say.accept("  3. Propose lost edits again, or the next plan undoes them. Then, in a clone: holdpoint resume");
+    }
+
+    /** The signers sign the whole folder, so it gets nothing that only the installer has written. */
+    private boolean isSigned(HasMetadata object) {
+        return (((CustomResource<?, ?>) object).getStatus() instanceof SettingsStatus status
+                        && Objects.equals(status.inForce, SettingsSet.version(object)))
+                || (!(object instanceof ApproverRoster)
+                        && SignaturePolicy.settings(texts.document(object), Optional.empty(), cluster.roster())
+                                instanceof Standing.InForce);
+    }
+
+    /** An edit would replace the lost version before the ledger has it. */
+    private static void requireNoEdits(SettingsTree tree, List<HasMetadata> signed) {
+        signed.stream()
+                .filter(it -> !(it instanceof ChangeRepository))
+                .forEach(it -> tree.find(it)
+                        .filter(own -> SettingsSet.version(own.object()) >= SettingsSet.version(it)
+                                && !SettingsSet.same(own.object(), it))
+                        .ifPresent(own -> {
+                            throw new UserError(
+                                    Exit.BAD_INPUT,
+                                    own.file() + " has edits of " + SettingsSet.key(it)
+                                            + " that are not in the cluster. Undo them, and make them again after the takeover.");
+                        }));
+    }
+
+    private RecoverySpec draft(ChangeRepository repository, LedgerProof.Result.Sound ledger, List<HasMetadata> signed) {
+        History history = ledger.history();
+        String name = repository.getMetadata().getName();
+        Takeovers.superseded(texts.document(repository), history.settings(Takeovers.KIND, name))
+                .ifPresent(why -> {
+                    throw new UserError(Exit.REFUSED, why);
+                });
+        List<StackState> states = KubeFailure.of(
+                        "list the StackStates",
+                        () -> client.resources(StackState.class)
+                                .inNamespace(Namespaces.STATE)
+                                .list()
+                                .getItems())
+                .stream()
+                .filter(it -> it.getStatus() != null
+                        && cluster.find(InfrastructureStack.class, it.getSpec().stack)
+                                .filter(stack -> stack.getSpec().repository.equals(name))
+                                .isPresent())
+                .toList();
+        Set<String> listed = new HashSet<>();
+        List<LedgerHead> abandoned = states.stream()
+                .flatMap(it -> Stream.ofNullable(it.getStatus().ledger))
+                .filter(it -> !history.contains(Sha256.parse(it.head)) && listed.add(it.head))
+                .sorted(Comparator.comparing(it -> it.number))
+                .toList();
+        say.accept("The ledger of " + repository.getSpec().url + " verifies up to entry " + history.number()
+                + (abandoned.isEmpty() ? "." : "; the cluster remembers entry " + abandoned.getLast().number + "."));
+        RecoverySpec recovery = new RecoverySpec();
+        recovery.stacks = new ClusterStacks(client, history, say).entries(states);
+        GapDraft gap = new GapDraft(history, repository);
+        List<HasMetadata> lost = gap.lost(signed);
+        gap.addTo(recovery, abandoned, lost);
+        lost.forEach(it ->
+                say.accept("  " + texts.document(it).id() + " is recorded again" + missingSignatures(it, ledger)));
+        return recovery;
+    }
+
+    /** The ledger cannot verify a signature under a roster that it has lost, or that is replaced first. */
+    private String missingSignatures(HasMetadata lost, LedgerProof.Result.Sound ledger) {
+        SettingsDocument document = texts.document(lost);
+        Standing standing = lost instanceof ApproverRoster
+                ? SignaturePolicy.nextRoster(
+                        document,
+                        cluster.roster(),
+                        texts.document(SettingsSet.of(ledger.history()).people()),
+                        ledger.settings().rosterAt(ledger.history().number()).orElseThrow())
+                : SignaturePolicy.settings(document, Optional.empty(), cluster.roster());
+        return standing instanceof Standing.NotInForce(var reasons)
+                ? " once it is signed again: " + String.join("; ", reasons)
+                : "";
+    }
+
+    private void write(SettingsTree tree, ChangeRepository installed, RecoverySpec recovery) {
+        ChangeRepository next = client.getKubernetesSerialization().clone(installed);
+        next.getSpec().recovery = recovery;
+        if (!SettingsSet.same(next, installed)) {
+            next.getSpec().version = installed.getSpec().version + 1;
+        }
+        DocumentEditor own = tree.find(installed).orElseThrow();
+        if (SettingsSet.same(own.object(), next)) {
+            say.accept(own.file() + " is prepared already, and keeps its signatures.");
+            return;
+        }
+        RepositoryFileEdit.write(input, own.file(), installed.getMetadata().getName(), next.getSpec());
+        say.accept("Wrote version " + next.getSpec().version + " of " + own.file()
+                + (SettingsSet.same(own.object(), next)
+                        ? "."
+                        : ", which also has other edits that are not in the cluster."));
+    }
+}
