@@ -56,6 +56,11 @@ public final class FirstDay implements ClusterInstallation {
 
     @Override
     public void surround(LocalCluster cluster) {
+        surround(cluster, webapp.files());
+    }
+
+    /** Starts the servers, with the files of a folder in the repository. */
+    void surround(LocalCluster cluster, Path files) {
         try {
             new LocalRegistry(cache, progress)
                     .with(CondaProvider.AWS)
@@ -69,7 +74,7 @@ public final class FirstDay implements ClusterInstallation {
         Moto.find(cache, progress)
                 .orElseThrow(() -> new ClusterTrouble(Moto.missing(), "Install python3-venv, and run this again."))
                 .start(servers.guests(), cluster.nodeAddress(), FakeAws.PORT);
-        servers.host(cluster, webapp.files(), REPOSITORY);
+        servers.host(cluster, files, REPOSITORY);
         GiteaSetup.shareAccount(gitea(cluster), REPOSITORY);
     }
 
@@ -90,6 +95,7 @@ public final class FirstDay implements ClusterInstallation {
         NewUser ada = user(cluster);
         try {
             signUp(ada, cluster);
+            TextFile.secret(ada.checkout().resolve("terraform.tfvars"), webapp.variables());
             // Terraform mostly waits for the database, so the image and the archive are built meanwhile.
             Beside.run(
                     () -> progress.step(
@@ -102,7 +108,7 @@ public final class FirstDay implements ClusterInstallation {
         }
     }
 
-    private void download(NewUser ada, LocalCluster cluster) {
+    void download(NewUser ada, LocalCluster cluster) {
         String image = new Images(root, cache, progress)
                 .importTo(cluster, Optional.empty())
                 .holdpoint();
@@ -115,13 +121,13 @@ public final class FirstDay implements ClusterInstallation {
         }
     }
 
-    private void signUp(NewUser ada, LocalCluster cluster) throws IOException {
+    void signUp(NewUser ada, LocalCluster cluster) throws IOException {
         GiteaServer gitea = gitea(cluster);
         ada.signUp(gitea, REPOSITORY);
         ada.link(webapp.terraform());
         TextFile.secret(home().resolve("read-token"), gitea.token("reader") + "\n");
         TextFile.secret(home().resolve("bot-token"), gitea.token("operator") + "\n");
-        TextFile.secret(ada.checkout().resolve("terraform.tfvars"), webapp.variables());
+
         TextFile.write(home().resolve(".terraformrc"), webapp.cliConfiguration(LocalRegistry.url(cluster)));
     }
 

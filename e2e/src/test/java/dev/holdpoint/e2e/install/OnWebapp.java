@@ -42,11 +42,15 @@ abstract class OnWebapp {
         void run() throws IOException;
     }
 
-    void onWebapp(Journey journey) throws IOException {
+    FirstDay firstDay() {
         InstalledCluster.trouble()
                 .or(() -> new GoTools(ROOT, cache, progress).unavailable(GoTool.GITEA))
                 .ifPresent(why -> abort(why));
-        FirstDay day = new FirstDay(ROOT, cache, EmptyCluster.NAME, progress);
+        return new FirstDay(ROOT, cache, EmptyCluster.NAME, progress);
+    }
+
+    void onWebapp(Journey journey) throws IOException {
+        FirstDay day = firstDay();
         try (EmptyCluster empty = EmptyCluster.start(day)) {
             day.install(empty.cluster());
             ada = day.user(empty.cluster());

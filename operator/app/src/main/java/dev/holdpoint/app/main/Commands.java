@@ -19,6 +19,7 @@ import dev.holdpoint.cli.approval.PauseCommand;
 import dev.holdpoint.cli.approval.SkipStagingCommand;
 import dev.holdpoint.cli.approval.StopCommand;
 import dev.holdpoint.cli.approval.VoteCommand;
+import dev.holdpoint.cli.cdk.CdkCommand;
 import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.cli.check.ReviewCommand;
 import dev.holdpoint.cli.check.ScanCommand;
@@ -129,6 +130,7 @@ final class Commands {
         list(Group.SET_UP, "doctor", "Checks an installation.", () -> new DoctorCommand());
 
         list(Group.PROPOSE, "propose", "Opens a change with the edits of a checkout.", () -> new ProposeCommand());
+        list(Group.PROPOSE, "cdk", "Exports an AWS CDK app as a root module.", () -> new CdkCommand());
         list(Group.PROPOSE, "ready", "Hands a draft to reviewers.", () -> new ReadyCommand());
         list(Group.PROPOSE, "status", "Shows a change's phase, plan and findings.", () -> new StatusCommand());
         list(Group.PROPOSE, "wait", "Waits until a change is applied or cannot go on.", () -> new WaitCommand());

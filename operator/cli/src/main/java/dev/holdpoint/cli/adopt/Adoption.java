@@ -31,6 +31,7 @@ public final class Adoption {
         this.found = new RootDiscovery(index);
         this.skipped = new TreeMap<>(found.skipped());
         this.notes = new ArrayList<>(notes);
+        this.notes.addAll(new CdkApps(index, found).notes());
         this.variables = new VariableFiles(index, found);
     }
 

@@ -18,8 +18,8 @@ final class RootDiscovery {
     static final String UNIT_FILE = "terragrunt.hcl";
     static final String STACK_FILE = "terragrunt.stack.hcl";
 
-    private static final Set<String> GENERATED =
-            Set.of("node_modules", "cdktf.out", ".terragrunt-cache", ".terragrunt-stack", ".external_modules");
+    private static final Set<String> GENERATED = Set.of(
+            "node_modules", "cdk.out", "cdktf.out", ".terragrunt-cache", ".terragrunt-stack", ".external_modules");
 
     private final RepositoryIndex index;
     private final Map<String, ModuleSummary> modules = new TreeMap<>();

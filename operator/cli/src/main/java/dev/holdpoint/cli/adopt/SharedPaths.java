@@ -19,8 +19,10 @@ final class SharedPaths {
      * more than the stack uses. So are the folders of other root modules, which a change may not edit.
      *
      * @param unitFiles the files that Terragrunt reads; those in folders above the unit, such as root.hcl, are listed one by one
+     * @param sources the folders and files that the root module is generated from
      */
-    static List<String> of(String root, Stream<String> inputs, Set<String> unitFiles, Set<String> roots) {
+    static List<String> of(
+            String root, Stream<String> inputs, Set<String> unitFiles, Set<String> roots, Stream<String> sources) {
         Predicate<String> shareable = folder ->
                 !RepoPath.isWithin(root, folder) && !RepoPath.isWithin(folder, root) && !roots.contains(folder);
         Set<String> folders =
@@ -44,7 +46,10 @@ final class SharedPaths {
                         && RepoPath.isWithin(root, RepoPaths.parent(file))
                         && !RepoPaths.parent(file).equals(root)
                         && !roots.contains(RepoPaths.parent(file)));
-        return Stream.concat(folders.stream(), above).limit(MAX_PATHS).toList();
+        return Stream.concat(Stream.concat(folders.stream(), above), sources)
+                .distinct()
+                .limit(MAX_PATHS)
+                .toList();
     }
 
     private static Set<String> outermost(Set<String> folders) {

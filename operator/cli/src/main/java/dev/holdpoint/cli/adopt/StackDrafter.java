@@ -197,7 +197,8 @@ final class StackDrafter {
                 Stream.concat(own.files().keySet().stream().map(RepoPath::text), copiedFiles(own, spec.path))
                         .map(file -> index.real(file).orElse(file)),
                 unit.map(TerragruntUnit::files).orElse(Set.of()),
-                found.roots());
+                found.roots(),
+                new CdkApps(index, found).sharedPaths(draft));
         spec.sharedPaths = shared.isEmpty() ? null : shared;
         ModuleNeeds.missingSubmodules(draft, local, index);
         scan(draft, tree, whole.isPresent());

@@ -45,6 +45,7 @@ public record CloudAssembly(List<CdkStack> stacks, List<String> missingContext) 
      * @param text of the template, with LF line endings
      * @param properties of the stack's entry in the manifest
      * @param dependencies the paths of the stacks that are deployed first
+     * @param errors that constructs have reported, each after its construct path
      */
     public record CdkStack(
             String path,
@@ -54,7 +55,8 @@ public record CloudAssembly(List<CdkStack> stacks, List<String> missingContext) 
             String text,
             JsonNode template,
             JsonNode properties,
-            List<String> dependencies) {}
+            List<String> dependencies,
+            List<String> errors) {}
 
     /** Reads an assembly. Every failure is a {@link UserError} that names the file. */
     public static CloudAssembly read(Path folder) {
@@ -74,7 +76,7 @@ public record CloudAssembly(List<CdkStack> stacks, List<String> missingContext) 
             if (isStack(artifact)) {
                 stacks.add(stack(folder, id, artifacts));
             } else if (artifact.path("type").asText().equals("cdk:cloud-assembly")) {
-                CloudAssembly stage = read(child(folder, artifact, "directoryName"));
+                CloudAssembly stage = read(child(folder, artifact.path("properties"), "directoryName"));
                 stacks.addAll(stage.stacks());
                 missing.addAll(stage.missingContext());
             }
@@ -94,7 +96,7 @@ public record CloudAssembly(List<CdkStack> stacks, List<String> missingContext) 
         if (!environment.matches() || !name.matches("[A-Za-z][A-Za-z0-9-]{0,127}")) {
             throw invalid(folder.resolve(MANIFEST), "the stack " + id + " has an invalid name or environment");
         }
-        Path file = child(folder, artifact, "templateFile");
+        Path file = child(folder, artifact.path("properties"), "templateFile");
         String text = text(file);
         return new CdkStack(
                 path(id, artifacts),
@@ -110,7 +112,25 @@ public record CloudAssembly(List<CdkStack> stacks, List<String> missingContext) 
                         .filter(other -> isStack(artifacts.path(other)))
                         .map(other -> path(other, artifacts))
                         .sorted()
-                        .toList());
+                        .toList(),
+                errors(folder, artifact));
+    }
+
+    private static List<String> errors(Path folder, JsonNode artifact) {
+        List<JsonNode> metadata = new ArrayList<>(List.of(artifact.path("metadata")));
+        if (artifact.has("additionalMetadataFile")) {
+            Path file = child(folder, artifact, "additionalMetadataFile");
+            metadata.add(parse(file, text(file)));
+        }
+        return metadata.stream()
+                .flatMap(JsonNode::propertyStream)
+                .flatMap(construct -> construct
+                        .getValue()
+                        .valueStream()
+                        .filter(entry -> entry.path("type").asText().equals("aws:cdk:error"))
+                        .map(entry -> construct.getKey().replaceFirst("^/", "") + ": "
+                                + entry.path("data").asText()))
+                .toList();
     }
 
     /** A display name may end with the name in CloudFormation, in parentheses. */
@@ -118,8 +138,8 @@ public record CloudAssembly(List<CdkStack> stacks, List<String> missingContext) 
         return artifacts.path(id).path("displayName").asText(id).replaceFirst(" \\([\\w-]+\\)$", "");
     }
 
-    private static Path child(Path folder, JsonNode artifact, String property) {
-        String name = artifact.path("properties").path(property).asText();
+    private static Path child(Path folder, JsonNode entry, String property) {
+        String name = entry.path(property).asText();
         if (!name.matches("\\w[\\w.-]*") || Files.isSymbolicLink(folder.resolve(name))) {
             throw invalid(folder.resolve(MANIFEST), property + " \"" + name + "\" is not in this folder");
         }

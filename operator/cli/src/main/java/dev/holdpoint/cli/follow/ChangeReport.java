@@ -9,6 +9,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.review.text.ApproverCommand;
+import dev.holdpoint.review.text.CloudFormationNotice;
 import dev.holdpoint.review.text.ObstacleText;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -130,8 +132,12 @@ public record ChangeReport(
                 ChangeState.waitsForBranchRules(change) ? Boolean.TRUE : null,
                 feedback,
                 written.size() > feedback.size() ? written.size() - feedback.size() : null,
-                ChangeFeedback.advice(change)
-                        .or(() -> ObstacleText.of(change).map(it -> it.advice() + " " + it.command()))
+                Stream.of(
+                                CloudFormationNotice.of(status),
+                                ChangeFeedback.advice(change)
+                                        .or(() -> ObstacleText.of(change).map(it -> it.advice() + " " + it.command())))
+                        .flatMap(Optional::stream)
+                        .reduce((first, next) -> first + " " + next)
                         .orElse(null),
                 stepSeconds(status),
                 status.observed,

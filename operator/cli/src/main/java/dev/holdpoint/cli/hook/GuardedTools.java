@@ -121,7 +121,8 @@ final class GuardedTools {
             return Optional.empty();
         }
         return switch (verb) {
-            case "deploy", "destroy", "watch", "apply" -> deny(Kind.CHANGE, program, verb);
+            case "deploy", "destroy", "watch", "apply" ->
+                deny(program.startsWith("cdktf") ? Kind.CHANGE : Kind.CDK, program, verb);
             default -> ifUnknown(verb, program);
         };
     }

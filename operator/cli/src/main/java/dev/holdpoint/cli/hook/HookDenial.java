@@ -1,5 +1,7 @@
 package dev.holdpoint.cli.hook;
 
+import dev.holdpoint.cli.cdk.ExportFolder;
+
 /**
  * Why the hook denies a command, and what the agent should do instead.
  *
@@ -8,6 +10,7 @@ package dev.holdpoint.cli.hook;
 record HookDenial(Kind kind, String subject) {
     enum Kind {
         CHANGE,
+        CDK,
         STATE,
         STATE_FILE,
         TASK,
@@ -27,7 +30,7 @@ record HookDenial(Kind kind, String subject) {
     /** Whether a repository can exempt the command. */
     boolean allowsException() {
         return switch (kind) {
-            case CHANGE, STATE, STATE_FILE, TASK, DELETE, CLUSTER -> true;
+            case CHANGE, CDK, STATE, STATE_FILE, TASK, DELETE, CLUSTER -> true;
             case PERSON, FULL_LOG, UNKNOWN_SUBCOMMAND, TIMEOUT, UNREADABLE -> false;
         };
     }
@@ -36,6 +39,12 @@ record HookDenial(Kind kind, String subject) {
         String denied = "Holdpoint denied `" + subject + "`: ";
         return switch (kind) {
             case CHANGE -> denied + "it changes infrastructure without a review. " + PROPOSE + NO_DETOUR;
+            case CDK ->
+                denied + "it changes infrastructure without a review. Edit the app, run `cdk synth` and"
+                        + " `holdpoint cdk export cdk.out --to deploy`; if another folder has the file "
+                        + ExportFolder.PROVIDER
+                        + ", name that folder. Then run `holdpoint propose`, or call the MCP tool `propose_change`."
+                        + NO_DETOUR;
             case STATE ->
                 denied + "it changes the state without a review. Write an `import`, `moved` or `removed` block and run"
                         + " `holdpoint propose`; to replace a resource, add `--replace ADDRESS`."

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 /** The edits of a Git checkout, committed or not, since it left the base branch. */
 final class WorkingTree {
     /** A new file of another kind may be a credential that was saved in the checkout, so it counts only after {@code git add}. */
-    private static final java.util.regex.Pattern CONFIGURATION =
-            java.util.regex.Pattern.compile(".*\\.(tf|tofu|tf\\.json|tofu\\.json|tftpl)|(.*/)?terragrunt\\.hcl");
+    private static final java.util.regex.Pattern CONFIGURATION = java.util.regex.Pattern.compile(
+            ".*\\.(tf|tofu|tf\\.json|tofu\\.json|tftpl|cdk-template\\.json)|(.*/)?terragrunt\\.hcl");
 
     private final Path root;
     private final GitWork git;

@@ -165,6 +165,9 @@ public final class PullRequestText {
     String progress(String note, boolean hasReview, String diff, int room) {
         String rest = ObstacleText.of(change).map(ObstacleText::markdown).orElse("")
                 + StagingText.of(change)
+                + CloudFormationNotice.of(status)
+                        .map(notice -> "\n" + notice + "\n")
+                        .orElse("")
                 + ApplyProgressText.of(change, note.contains("`/holdpoint plan`"))
                 + RecoveryPointText.of(status)
                 + (state.hasEnded() ? "" : PreviousRoundText.of(status))
