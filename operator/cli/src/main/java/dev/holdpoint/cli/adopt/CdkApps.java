@@ -30,11 +30,15 @@ record CdkApps(RepositoryIndex index, RootDiscovery found) {
     Stream<String> sharedPaths(StackDraft draft) {
         String root = draft.spec.path;
         Optional<String> app = appOf(root);
+        if (isExport(root)) {
+            draft.notes.add(
+                    "This is the export of a CDK app, so it has no state to import. Its first change imports the deployed stacks: `holdpoint propose --reapply --stack "
+                            + draft.name + "`.");
+        }
         if (!isExport(root) || app.equals(Optional.of(root))) {
             return Stream.empty();
         }
-        draft.notes.add(
-                "This is the export of a CDK app. Check that sharedPaths lists the app's source, or an agent's changes leave it out.");
+        draft.notes.add("Check that sharedPaths lists the app's source, or an agent's changes leave it out.");
         return app.stream().flatMap(folder -> folder.isEmpty() ? topLevel() : Stream.of(folder));
     }
 
