@@ -93,7 +93,7 @@ assertThat(missedReplacements().filter(edit -> edit.predicted().member().orElseT
 
 /** CDK has no facts about nested properties. */
 @Test void every_certain_replacement_is_one_for_cdk() {
-assertThat(EDITS).filteredOn(edit -> edit.predicted().action().replacePaths().contains(edit.id()) && edit.predicted().action().reason().isEmpty())
+assertThat(EDITS).filteredOn(edit -> edit.predicted().action().replacePaths().equals(List.of(edit.id())) && edit.predicted().action().reason().isEmpty())
 .isNotEmpty().filteredOn(edit -> !edit.impact().endsWith("_REPLACE")).isEmpty();
 }
 
