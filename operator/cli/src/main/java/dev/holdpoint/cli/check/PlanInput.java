@@ -56,7 +56,8 @@ final class PlanInput {
                     + " JSON. Set `terraform_wrapper: false` (or `tofu_wrapper: false`) in that step.");
         }
         if (TEMPLATE.matcher(head).find() && !head.contains("format_version")) {
-            return Optional.of("it is a CloudFormation template. Compare two with `holdpoint review OLD NEW`.");
+            return Optional.of(
+                    "it is a CloudFormation template. To compare two, give `review` the deployed one and the new one.");
         }
         return head.startsWith("{") ? otherJson(head, why) : otherText(head);
     }

@@ -107,7 +107,7 @@ class ReviewCommandTest {
                         review(old, folder.toString()),
                         "has no Resources",
                         review(template, SamplePlans.file("one-update")),
-                        "review OLD NEW",
+                        "the deployed one and the new one",
                         review(template))
                 .forEach((advice, cli) -> {
                     assertThat(cli.exit()).isEqualTo(Exit.BAD_INPUT);

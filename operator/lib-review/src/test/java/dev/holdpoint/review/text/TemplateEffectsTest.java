@@ -202,4 +202,23 @@ class TemplateEffectsTest {
                     .isEqualTo("update Fn");
         }
     }
+
+    @Test
+    void a_new_stack_without_parameters_gets_the_defaults() {
+        TemplatePlan created = edit(SHOP, "Type: String", "Type: String, Default: never");
+        created.stack
+                .withObject("/change")
+                .putNull("before")
+                .putArray("actions")
+                .add("create");
+        created.stack.withObject("/change/after_unknown").put("parameters", true);
+        created.plan
+                .withArray("/configuration/root_module/resources")
+                .addObject()
+                .put("address", STACK)
+                .put("mode", "managed")
+                .withObject("/expressions/name")
+                .put("constant_value", "Shop");
+        assertThat(created.effects()).isEqualTo("create Fn");
+    }
 }

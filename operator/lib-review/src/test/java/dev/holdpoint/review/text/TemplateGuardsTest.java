@@ -84,8 +84,8 @@ class TemplateGuardsTest {
         TemplatePlan large = edit(SHOP, "128", "256");
         upload(large, "create", "delete");
         assertThat(under(guard, large)).as(large::review).isEqualTo("NORMAL");
-large.before.remove("template_url");
-assertThat(large.outcome()).as("the first edit after an import").isEqualTo("NORMAL");
+        large.before.remove("template_url");
+        assertThat(large.outcome()).as("the first edit after an import").isEqualTo("NORMAL");
     }
 
     @Test

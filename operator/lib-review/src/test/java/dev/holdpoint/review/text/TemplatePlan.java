@@ -54,7 +54,7 @@ final class TemplatePlan {
 
     private static final Catalog CATALOG = CatalogFiles.load();
 
-    private final ObjectNode plan = JsonNodeFactory.instance
+    final ObjectNode plan = JsonNodeFactory.instance
             .objectNode()
             .put("format_version", "1.2")
             .put("terraform_version", "1.11.4")

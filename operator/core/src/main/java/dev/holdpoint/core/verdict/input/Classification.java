@@ -7,6 +7,7 @@ import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.kubernetes.Manifests;
 import dev.holdpoint.core.verdict.template.StackExpansion;
+import dev.holdpoint.core.verdict.template.StackParameters;
 import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.core.verdict.template.TemplateSources;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ final class Classification {
         List<ClassifiedChange> all = new ArrayList<>();
         for (PlannedAction action : plan.effective()) {
             if (StackExpansion.isStack(action)) {
-                new StackExpansion(catalog, sources, action)
+                new StackExpansion(catalog, sources, StackParameters.withDefaults(plan, action))
                         .parts()
                         .forEach(part -> all.add(new ClassifiedChange(part.action(), part.facts(), part.role())));
             } else {

@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.template;
 
 import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import java.util.HashMap;
@@ -34,6 +35,15 @@ public final class StackParameters {
         DEPLOYED,
         /** The provider reads back only the parameters that it has set, so a missing one may differ from its default. */
         IMPORTED
+    }
+
+    /** The plan of a new stack has unknown {@code parameters} if its configuration sets none. The defaults then apply. */
+    public static PlannedAction withDefaults(Plan plan, PlannedAction stack) {
+        return Nodes.get(stack.after(), "parameters") instanceof Value.Unknown
+                        && Nodes.get(plan.chosen(stack, Set.of(), Set.of()), "parameters")
+                                .isEmpty()
+                ? stack.of(stack.before(), Nodes.without(stack.after(), "parameters"))
+                : stack;
     }
 
     static Map<String, Value> of(Value template, Value stack, Side side) {

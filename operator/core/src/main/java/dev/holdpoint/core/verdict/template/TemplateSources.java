@@ -114,9 +114,11 @@ public final class TemplateSources {
                 && object.managed()
                 && !object.importing()
                 && !(object.before().isEmpty() && object.after().isEmpty())
-                && (object.before().isEmpty() || isTemplateOf(stack.before(), object.before())
-// After an import or a failed apply, the stack has never used the old object.
-|| (!object.after().isEmpty() && Nodes.text(object.before(), "key").contains(digest(object.before()))))
+                && (object.before().isEmpty()
+                        || isTemplateOf(stack.before(), object.before())
+                        // After an import or a failed apply, the stack has never used the old object.
+                        || (!object.after().isEmpty()
+                                && Nodes.text(object.before(), "key").contains(digest(object.before()))))
                 && (object.after().isEmpty() || isTemplateOf(stack.after(), object.after()));
     }
 
