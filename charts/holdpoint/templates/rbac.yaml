@@ -652,6 +652,10 @@ rules:
 - apiGroups: [holdpoint.dev]
   resources: [infrastructurestacks, changerepositories, stackinventories]
   verbs: [get, list]
+# The policies say whether edits with a credential are refused before they are sent.
+- apiGroups: [holdpoint.dev]
+  resources: [changepolicies]
+  verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

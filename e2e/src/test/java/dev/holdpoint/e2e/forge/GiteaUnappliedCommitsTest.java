@@ -2,12 +2,16 @@ package dev.holdpoint.e2e.forge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.ledger.VerifyCommand;
+import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -58,5 +62,34 @@ final class GiteaUnappliedCommitsTest extends OnForge {
                 shop.world.shop.root().hex());
         assertThat(verified.exit()).as(verified.output()).isZero();
         assertThat(verified.output()).contains(shop.roles.change().getMetadata().getName());
+    }
+
+    @Test
+    void a_squashed_change_is_neither_lost_nor_unapplied() throws IOException {
+        shop(ForgeShop::asTeam);
+        hosted.protect(new HostedRepository.Protection(List.of(), 0, false, true, false));
+        BaseBranchShop base = new BaseBranchShop(shop.world, shop.roles);
+        shop.published().approve("dora");
+        shop.roles.attest();
+        base.applyAndMerge();
+        Wait.until("the merge is recorded", Duration.ofSeconds(60), () -> {
+            shop.roles.control();
+            shop.roles.attest();
+            return shop.status().outcome.merged != null;
+        });
+        assertThat(shop.world.git.atServer("rev-list", "main")).doesNotContain(shop.status().branch.changeCommit);
+
+        InfrastructureChange next = new InfrastructureChange();
+        next.getMetadata().setNamespace("agents");
+        next.getMetadata().setName("next");
+        next.setSpec(shop.roles.change().getSpec());
+        next.getSpec().source.files.getFirst().path = "shop/next.tf";
+        next.getSpec().source.files.getFirst().content = "locals { next = 1 }\n";
+        shop.restartRoles();
+        base = new BaseBranchShop(shop.world, shop.roles);
+        base.follow(shop.world.kube.client().resource(next).create());
+        shop.roles.planRound();
+
+        assertThat(base.review()).doesNotContain("commit-lost", "commit-unapplied");
     }
 }

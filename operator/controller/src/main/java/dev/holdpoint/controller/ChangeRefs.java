@@ -9,10 +9,12 @@ import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.context.AllowedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.OnBase;
+import dev.holdpoint.review.text.CredentialFormats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Moves and deletes the refs of a change. */
@@ -56,7 +58,8 @@ final class ChangeRefs {
         Outcome outcome = push(
                 context,
                 Stream.concat(deletions, baseline(context, operator, now).stream())
-                        .toList());
+                        .toList(),
+                ChangeRefs::lacksRight);
         return outcome.trouble()
                 .map(why -> Outcome.awaits(Actor.PLATFORM, why, now.plus(AFTER_REFUSAL)))
                 .orElse(outcome);
@@ -73,7 +76,7 @@ final class ChangeRefs {
                         now));
     }
 
-    static Outcome push(ChangeContext context, List<RefMove> moves) {
+    static Outcome push(ChangeContext context, List<RefMove> moves, Function<PushResult.Denied, Outcome> ifDenied) {
         if (moves.isEmpty()) {
             return Outcome.DONE;
         }
@@ -81,9 +84,14 @@ final class ChangeRefs {
             case PushResult.Done done -> Outcome.DONE;
             // Another push won; the next reconcile sees its result.
             case PushResult.LeaseLost lost -> Outcome.DONE;
-            case PushResult.Denied denied ->
-                Outcome.stalled("the Git server does not let the operator move " + denied.ref() + ": " + denied.why()
-                        + "; give its account that right");
+            case PushResult.Denied denied -> ifDenied.apply(denied);
         };
+    }
+
+    static Outcome lacksRight(PushResult.Denied denied) {
+        return Outcome.stalled(
+                "the Git server does not let the operator move " + denied.ref() + ": "
+                        + CredentialFormats.masked(denied.why())
+                        + "; give its account that right. If the server objects to the content, the requester must correct that instead");
     }
 }

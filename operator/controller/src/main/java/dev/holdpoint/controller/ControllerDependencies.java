@@ -8,6 +8,7 @@ import dev.holdpoint.reconcile.runs.RunReports;
 /** The collaborators that the controller's classes share. */
 record ControllerDependencies(
         ChangeBranch branches,
+        RejectedPushes pushes,
         RoundReader rounds,
         RunReports reports,
         StackQueue neighbours,

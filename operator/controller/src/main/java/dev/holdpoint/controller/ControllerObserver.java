@@ -51,6 +51,7 @@ final class ControllerObserver {
     private final Ports ports;
     private final ChangeContextLoader contextLoader;
     private final ChangeBranch branches;
+    private final RejectedPushes pushes;
     private final RoundReader rounds;
     private final RunReports reports;
     private final ApplyRuns applies;
@@ -76,6 +77,7 @@ final class ControllerObserver {
         this.ports = ports;
         this.contextLoader = new ChangeContextLoader(ports);
         this.branches = parts.branches();
+        this.pushes = parts.pushes();
         this.rounds = parts.rounds();
         this.reports = parts.reports();
         this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
@@ -131,6 +133,7 @@ final class ControllerObserver {
             return facts.withoutRound(context.change(), successions);
         }
         ChangeBranch.Found branch = DraftChecks.objection(context, changes)
+                .or(() -> pushes.objection(context))
                 .map(it -> ChangeBranch.Found.only(new SourceStatus.Refused(List.of(it))))
                 .orElseGet(() -> uploads.checked(context, branches.of(context)));
         facts.source = branch.source();

@@ -48,6 +48,7 @@ final class ControllerPerformer {
     private final RunDriver driver;
     private final Clock clock;
     private final ChangeBranch branches;
+    private final RejectedPushes pushes;
     private final RunReports reports;
     private final MergeOfChange merges;
     private final SshSigner operator;
@@ -71,6 +72,7 @@ final class ControllerPerformer {
         this.driver = driver;
         this.clock = clock;
         this.branches = parts.branches();
+        this.pushes = parts.pushes();
         this.reports = parts.reports();
         this.merges = merges;
         this.operator = parts.operator();
@@ -215,7 +217,7 @@ final class ControllerPerformer {
         Optional<String> open = commit.filter(any -> !held && seen.snapshot().stage() == FlowPhase.PENDING);
         open.flatMap(it -> PullRequestBranch.first(context, operator, it)).ifPresent(moves::add);
         Optional<Instant> started = plan && open.isPresent() ? planEarly(seen) : Optional.empty();
-        Outcome pushed = ChangeRefs.push(context, moves);
+        Outcome pushed = pushes.push(context, moves);
         return pushed.trouble().isPresent()
                 ? pushed
                 : started.map(at -> Outcome.status(s -> ChangeStep.PREPARE.ended(s, at)))
@@ -260,7 +262,7 @@ final class ControllerPerformer {
         String commit = seen.previewCommit().orElseThrow();
         List<RefMove> moves = new ArrayList<>(ChangeRefs.moveTo(context, Optional.of(commit), false));
         ModuleStore.update(context, standing.changeCommit(), operator).ifPresent(moves::add);
-        return ChangeRefs.push(context, moves);
+        return pushes.push(context, moves);
     }
 
     private static RunRequest order(RunKind kind, int attempt, ControllerObservation seen) {

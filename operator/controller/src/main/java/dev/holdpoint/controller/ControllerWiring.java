@@ -76,6 +76,7 @@ public final class ControllerWiring {
         RoundReader rounds = new RoundReader(ports, renders);
         ControllerDependencies shared = new ControllerDependencies(
                 branches,
+                new RejectedPushes(branches),
                 rounds,
                 reports,
                 new StackQueue(

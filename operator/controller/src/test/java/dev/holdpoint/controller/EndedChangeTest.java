@@ -56,6 +56,7 @@ class EndedChangeTest {
     private ControllerSnapshot seen() {
         ControllerDependencies parts = new ControllerDependencies(
                 world.branches(),
+                new RejectedPushes(world.branches()),
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
                 new StackQueue(

@@ -57,6 +57,7 @@ class PlanningChangeTest {
     private ControllerSnapshot seen() {
         ControllerDependencies parts = new ControllerDependencies(
                 world.branches(),
+                new RejectedPushes(world.branches()),
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
                 new StackQueue(

@@ -203,7 +203,8 @@ class StagingInputsTest {
                         SharedEdits.NONE,
                         UnappliedCommits.NONE,
                         new CapabilityBaselines(),
-                        new BaseDifferences()),
+                        new BaseDifferences(),
+                        List.of()),
                 plan,
                 ledger);
     }

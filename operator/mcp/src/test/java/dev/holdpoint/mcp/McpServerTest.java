@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.DriftResult;
@@ -15,6 +16,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.InventoryResource;
 import dev.holdpoint.api.InventorySpec;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.api.RepositorySpec;
@@ -144,6 +146,27 @@ final class McpServerTest {
 
         Files.writeString(file, "locals {\n  size = 3\n}\n");
         assertThat(error("propose_change", proposal)).contains(first, "Revise that change");
+    }
+
+    @Test
+    void a_credential_does_not_reach_the_cluster() throws IOException {
+        ChangePolicy policy = new ChangePolicy();
+        policy.getMetadata().setName("default");
+        policy.setSpec(new PolicySpec());
+        policy.getSpec().maintenance = true;
+        cluster.client().resource(policy).create();
+        install(stack -> stack.policies = List.of("default"));
+        String random = "q7zp2lmx9vb4";
+        String token = "ghp" + "_" + random.repeat(3);
+        Map<String, String> proposal = Map.of("title", token, "reason", token);
+        Files.writeString(folder.resolve("infra/shop/main.tf"), "locals {\n  a = \"" + token + "\"\n}\n");
+
+        assertThat(error("propose_change", proposal))
+                .contains("shop/main.tf:2", "secrets.variables")
+                .doesNotContain(random);
+
+        Files.writeString(folder.resolve("infra/shop/main.tf"), "locals { a = 1 }\n");
+        assertThat(call("propose_change", proposal).toString()).doesNotContain(random);
     }
 
     @Test

@@ -1,11 +1,18 @@
 package dev.holdpoint.controller.unapplied;
 
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.SecretValue;
+import dev.holdpoint.api.StackSecrets;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.GitShop;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -40,5 +47,21 @@ abstract class OnBaseBranch {
 
     static String locals(Object value) {
         return "locals { size = " + value + " }\n";
+    }
+
+    List<Objection> objections(InfrastructureChange change) {
+        return world.branches().of(world.context(change)).source() instanceof SourceStatus.Refused(var findings)
+                ? findings
+                : List.of();
+    }
+
+    static StackSpec withSecret(StackSpec stack) {
+        SecretValue token = new SecretValue();
+        token.name = "token";
+        token.secret = "shop";
+        token.key = "token";
+        stack.secrets = new StackSecrets();
+        stack.secrets.variables = List.of(token);
+        return stack;
     }
 }

@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.SecretValue;
-import dev.holdpoint.api.StackSecrets;
-import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.flow.Objection;
-import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.intake.Requester;
 import dev.holdpoint.testing.Shop;
 import java.util.List;
@@ -219,22 +215,6 @@ final class UnappliedReviewTest extends OnBaseBranch {
         assertThat(objections(roles.change())).extracting(Objection::rule).containsExactly("source-missing");
         shop.signStack(stack -> stack.triggers = null);
         assertThat(objections(roles.change())).extracting(Objection::rule).containsExactly("requester-not-allowed");
-    }
-
-    private List<Objection> objections(InfrastructureChange change) {
-        return world.branches().of(world.context(change)).source() instanceof SourceStatus.Refused(var findings)
-                ? findings
-                : List.of();
-    }
-
-    private static StackSpec withSecret(StackSpec stack) {
-        SecretValue token = new SecretValue();
-        token.name = "token";
-        token.secret = "shop";
-        token.key = "token";
-        stack.secrets = new StackSecrets();
-        stack.secrets.variables = List.of(token);
-        return stack;
     }
 
     @Test

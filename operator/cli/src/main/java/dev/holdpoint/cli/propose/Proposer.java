@@ -2,6 +2,7 @@ package dev.holdpoint.cli.propose;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
@@ -41,6 +42,7 @@ public final class Proposer {
     private final ProposalRequest request;
     private final Consumer<String> progress;
     private final Consumer<String> warnings;
+    private final CredentialCheck credentials;
 
     /** Whether an open change with the same title counts as an earlier attempt of this request. */
     private boolean once;
@@ -57,6 +59,7 @@ public final class Proposer {
         this.request = request;
         this.progress = progress;
         this.warnings = warnings;
+        this.credentials = new CredentialCheck(client, warnings);
     }
 
     /** @param leftOut edited or new files that are not in the change */
@@ -234,6 +237,8 @@ public final class Proposer {
                     "no edited file is in the folders of the stack " + name + ": "
                             + StackChoice.scope(stack).folders());
         }
+        List<FileEditSpec> files = Proposal.files(tree, edits.operations(), paths);
+        credentials.edits(files, tree, from, stack.getSpec());
         check(tree, stack, paths.stream().filter(edits.outdated()::contains).toList(), from);
         paths.forEach(path -> progress.accept(edits.operations().get(path) + " " + path));
         List<String> leftOut = new ArrayList<>(
@@ -247,7 +252,7 @@ public final class Proposer {
         ChangeSpec asked = new ChangeSpec();
         asked.requester = cluster.user();
         asked.stacks = List.of(name);
-        asked.source.files = paths.isEmpty() ? null : Proposal.files(tree, edits.operations(), paths);
+        asked.source.files = paths.isEmpty() ? null : files;
         asked.replace = replace.isEmpty() ? null : replace;
         asked.intent = expected.isEmpty() ? null : Proposal.intent(expected);
         Optional<InfrastructureChange> earlier = revised.or(() -> tree.proposed(name)
@@ -330,9 +335,11 @@ public final class Proposer {
         }
         Optional<ChangeSpec> before = earlier.map(InfrastructureChange::getSpec);
         asked.title = Optional.ofNullable(title)
+                .map(credentials::masked)
                 .or(() -> before.map(it -> it.title))
                 .orElseThrow(() -> new UserError(Exit.BAD_INPUT, "a new change needs --title"));
         asked.reasoning = Optional.ofNullable(request.reason())
+                .map(credentials::masked)
                 .or(() -> before.map(it -> it.reasoning))
                 .orElse(asked.title);
         Optional<InfrastructureChange> attempt = once ? withSameTitle(asked) : Optional.empty();

@@ -133,6 +133,15 @@ final class WorkingTree {
         return new Edits(operations, untracked, outdated);
     }
 
+    /** A file of a revision; empty if it has none. */
+    Optional<byte[]> contentAt(String revision, String path) {
+        GitWork.Result blob =
+                git.attempt("rev-parse", "--verify", "--quiet", "--end-of-options", revision + ":" + path);
+        return blob.exit() == 0
+                ? Optional.of(git.bytes("cat-file", "-p", blob.output().strip()))
+                : Optional.empty();
+    }
+
     private boolean isSameIn(String commit, String path) {
         GitWork.Result stored = git.attempt("rev-parse", "--verify", "--quiet", commit + ":" + path);
         return stored.exit() == 0

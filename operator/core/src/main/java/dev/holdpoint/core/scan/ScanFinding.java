@@ -12,6 +12,9 @@ package dev.holdpoint.core.scan;
  * @param weight what follows
  */
 public record ScanFinding(String rule, String file, int line, int column, String saw, String remedy, Weight weight) {
+    /** The rule for a credential in a pushed file. */
+    public static final String CREDENTIAL = "credential-pushed";
+
     /** What follows from a finding. */
     public enum Weight {
         /** The configuration may not be planned. */

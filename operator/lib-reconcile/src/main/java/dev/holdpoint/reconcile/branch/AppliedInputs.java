@@ -82,6 +82,7 @@ public record AppliedInputs(String commit, Tree tree, UnappliedCommits unapplied
                 SharedEdits.NONE,
                 UnappliedCommits.NONE,
                 new CapabilityBaselines(),
-                new BaseDifferences());
+                new BaseDifferences(),
+                List.of());
     }
 }

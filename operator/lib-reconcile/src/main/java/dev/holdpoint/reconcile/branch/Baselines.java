@@ -103,6 +103,9 @@ public final class Baselines {
                 ? "The base branch was set back or rewritten and has lost the commit last applied, so no reviewed use of the secrets is known."
                         + " Review the stack's files on the base branch, sign the InfrastructureStack with `reviewedCommit: "
                         + diff.base() + "`, and plan again."
+                        + (diff.base().equals(stack.reviewedCommit)
+                                ? " That value was signed before the loss, so sign a version without it first."
+                                : "")
                 : "The cause is an unapplied commit on the base branch, and a plan runs with the stack's secrets before"
                         + " review. Revert that commit, or review it and sign the InfrastructureStack with `reviewedCommit: "
                         + unapplied.commits().getFirst().id() + "`.";
@@ -122,8 +125,9 @@ public final class Baselines {
                 && repository.contains(base, reviewed)
                 && unapplied
                         .applied()
-                        .filter(applied -> repository.contains(applied, reviewed))
-                        .isEmpty();
+                        .map(applied -> !repository.contains(applied, reviewed))
+                        .orElseGet(() ->
+                                SignedBaselines.isNew(context, context.history().proven(), it -> it.reviewedCommit));
     }
 
     /** Checks the operator's claim that there are unapplied commits. */

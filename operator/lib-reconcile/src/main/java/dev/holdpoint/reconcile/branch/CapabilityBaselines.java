@@ -107,6 +107,11 @@ public final class CapabilityBaselines {
         Optional<String> applied = last.flatMap(it -> it.reviewedIn(repository, base));
         Optional<String> signed = Optional.ofNullable(context.settings().stack().getSpec().capabilities.baseline)
                 .filter(commit -> repository.contains(base, commit))
+                .filter(commit -> last.filter(it ->
+                                        it.in(repository, context.baseHead()).isEmpty())
+                                .isEmpty()
+                        || SignedBaselines.isNew(
+                                context, ledger, it -> it.capabilities == null ? null : it.capabilities.baseline))
                 .filter(commit -> last.flatMap(it -> it.in(repository, base))
                         .filter(it -> repository.contains(it, commit))
                         .isEmpty());

@@ -75,6 +75,7 @@ public final class ChangeBranch {
      * @param unapplied commits below the change commit whose edits the plan includes
      * @param capabilities finds what is new since the baseline
      * @param differences finds the commits that the review names
+     * @param credentials in the lines that the change commit adds
      */
     public record Standing(
             String changeCommit,
@@ -87,7 +88,8 @@ public final class ChangeBranch {
             SharedEdits shared,
             UnappliedCommits unapplied,
             CapabilityBaselines capabilities,
-            BaseDifferences differences) {
+            BaseDifferences differences,
+            List<ScanFinding> credentials) {
 
         /** The inputs of a round's derivation. Each component passes the bytes that it has read and verified itself. */
         public RoundSources sources(
@@ -149,7 +151,8 @@ public final class ChangeBranch {
 
         /** Findings for the verdict that neither the plan nor the files show. */
         public List<ScanFinding> findings(ChangeContext context, InfrastructurePlan plan) {
-            return Stream.concat(unapplied.findings(context, plan).stream(), altered(context, plan).stream())
+            return Stream.of(unapplied.findings(context, plan), altered(context, plan), credentials)
+                    .flatMap(List::stream)
                     .toList();
         }
 

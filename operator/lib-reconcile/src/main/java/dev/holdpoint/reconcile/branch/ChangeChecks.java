@@ -19,6 +19,7 @@ import dev.holdpoint.reconcile.edits.RequesterChecks;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.scan.StackScope;
+import dev.holdpoint.review.text.CredentialFormats;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -83,7 +84,8 @@ final class ChangeChecks {
                                 SharedEditRemarks.of(others, diff),
                                 unapplied,
                                 capabilities,
-                                differences)));
+                                differences,
+                                scanned.credentials(context, diff))));
         };
     }
 
@@ -131,7 +133,8 @@ final class ChangeChecks {
         List<ScanFinding> refused = scanned.refusals(context, tree, rounds);
         return (refused.isEmpty() ? baselines.secretChanges(context, diff, unapplied) : refused)
                 .stream()
-                        .map(it -> new Objection(it.rule(), it.place(), it.saw(), it.remedy()))
+                        .map(it ->
+                                new Objection(it.rule(), it.place(), CredentialFormats.masked(it.saw()), it.remedy()))
                         .toList();
     }
 
@@ -146,7 +149,7 @@ final class ChangeChecks {
 
     static List<Objection> objections(List<EditFinding> findings) {
         return findings.stream()
-                .map(it -> new Objection(it.rule(), it.path(), it.saw(), it.remedy()))
+                .map(it -> new Objection(it.rule(), it.path(), CredentialFormats.masked(it.saw()), it.remedy()))
                 .toList();
     }
 }

@@ -44,7 +44,7 @@ public record MissingApplies(List<Apply> missing, Optional<Apply> surviving) {
         return new MissingApplies(missing, Optional.empty());
     }
 
-    private static Optional<Apply> apply(History history, Proven entry, String stack) {
+    static Optional<Apply> apply(History history, Proven entry, String stack) {
         return entry.fact() instanceof ChangeEnded end
                         && history.isFullApply(end)
                         && end.restoredFrom().isEmpty()

@@ -15,6 +15,7 @@ import dev.holdpoint.reconcile.modules.ModuleStore;
 import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.scan.StaticScan;
+import dev.holdpoint.review.text.AddedCredentials;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,6 +76,18 @@ final class ScannedCommits {
                 List.of(before.map(Tree::digest), after.map(Tree::digest)),
                 () -> StaticScan.secretChanges(
                         before, after, context.settings().stack().getSpec()));
+    }
+
+    /** The credentials that a change commit adds. */
+    List<ScanFinding> credentials(ChangeContext context, ChangeDiff diff) {
+        return scanned(
+                context,
+                diff.commit(),
+                () -> new AddedCredentials(
+                                diff.edited(),
+                                path -> context.repository().file(diff.base(), path),
+                                path -> context.repository().file(diff.commit(), path))
+                        .findings());
     }
 
     /** Scans outside the cache's lock, so that a slow scan blocks no other change. */

@@ -3,6 +3,7 @@ package dev.holdpoint.reconcile.commits;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.text.ForgeReferences;
 import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.review.text.CredentialFormats;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -28,11 +29,10 @@ public final class ChangeMessage {
     private ChangeMessage() {}
 
     static String of(InfrastructureChange change) {
-        return "Change " + place(change) + ": " + claim(change.getSpec().title, TITLE)
+        return "Change " + place(change) + ": " + claim(CredentialFormats.masked(change.getSpec().title), TITLE)
                 + "\n\nClaimed by the requester:\n\n> "
-                + claim(change.getSpec().title, WORDS) + "\n>\n"
-                + change.getSpec()
-                        .reasoning
+                + claim(CredentialFormats.masked(change.getSpec().title), WORDS) + "\n>\n"
+                + CredentialFormats.masked(change.getSpec().reasoning)
                         .lines()
                         .map(line -> quoted(line.strip()))
                         .collect(Collectors.joining("\n"))
@@ -51,7 +51,8 @@ public final class ChangeMessage {
     }
 
     static String merge(InfrastructureChange change, Map<String, String> trailers) {
-        return "Merge " + change.getSpec().stacks.getFirst() + ": " + claim(change.getSpec().title, TITLE) + "\n\n"
+        return "Merge " + change.getSpec().stacks.getFirst() + ": "
+                + claim(CredentialFormats.masked(change.getSpec().title), TITLE) + "\n\n"
                 + identity(change)
                 + trailers.entrySet().stream()
                         .map(trailer -> "\n" + trailer.getKey() + ": " + printable(trailer.getValue(), WORDS))

@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.edits;
 
+import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.CommitDraft;
@@ -8,9 +9,13 @@ import dev.holdpoint.reconcile.commits.BuildResult;
 import dev.holdpoint.reconcile.commits.ChangeBuilder;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.review.derive.EffectivePolicies;
 import dev.holdpoint.review.scan.StackScope;
+import dev.holdpoint.review.text.AddedCredentials;
 import dev.holdpoint.review.text.RosterNames;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Builds the change commit without a signature, so that every role can rebuild it and compare. */
@@ -29,11 +34,31 @@ public final class IntakeEdits implements EditsOfChange {
         return switch (built) {
             case BuildResult.Refused refused -> new Building.Refused(refused.findings());
             case BuildResult.Ready ready -> {
+                // Before modules are downloaded and files are scanned, because those findings quote URLs.
+                List<EditFinding> credentials = credentials(context, base, ready.draft());
+                if (!credentials.isEmpty()) {
+                    yield new Building.Refused(credentials);
+                }
                 Building.Ready edits = new Building.Ready(
                         named(context, ready.draft()), ready.source(), authors(context, base, ready.emails()));
                 yield downloads ? modules.pin(context, edits) : edits;
             }
         };
+    }
+
+    /** Only inline edits are not on the forge yet. */
+    private static List<EditFinding> credentials(ChangeContext context, String base, CommitDraft draft) {
+        if (!(ChangeOrigin.of(context.change()) instanceof ChangeOrigin.Files)
+                || !EffectivePolicies.allowMaintenance(context.settings().policySpecs())) {
+            return List.of();
+        }
+        return new AddedCredentials(
+                        draft.writes().keySet(),
+                        path -> context.repository().file(base, path),
+                        path -> draft.writes().get(path) instanceof CommitDraft.FileWrite.Put put
+                                ? Optional.of(put.content())
+                                : Optional.empty())
+                .refusals();
     }
 
     /** The author's address identifies the requester, and the name is the one that people know. */

@@ -18,7 +18,7 @@ final class CommitDiffText {
         if (diff.isEmpty()) {
             return "";
         }
-        String[] lines = diff.split("\n");
+        String[] lines = CredentialFormats.masked(diff).split("\n");
         List<String> rows = new ArrayList<>();
         int left = Math.min(room, LONGEST) - FRAME;
         int shown = 0;

@@ -3,8 +3,10 @@ package dev.holdpoint.review.text;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Detects secrets that nobody marked, by their attribute's name, their format, or how random they look. */
 final class Patterns {
@@ -26,7 +28,7 @@ final class Patterns {
      * Group 1, where there is one, is the part to mask; else all of it. Whoever writes a plan chooses the text: what a part has
      * taken it does not give back ({@code ++}), and none begins again inside of what an earlier try has walked through.
      */
-    private static final List<Shape> SHAPES = List.of(
+    private static final List<Shape> TOKENS = List.of(
             new Shape("akia asia aroa aida", "(?:AKIA|ASIA|AROA|AIDA)[0-9A-Z]{12,}"),
             new Shape(
                     "gho_ ghp_ ghs_ ghu_ ghr_ github_pat_", "gh[opsur]_[A-Za-z0-9]{20,}|github_pat_[A-Za-z0-9_]{20,}"),
@@ -39,17 +41,25 @@ final class Patterns {
             new Shape(
                     "eyj",
                     "(?<![A-Za-z0-9_-])(?>[A-Za-z0-9_-]*?(?=eyJ))"
-                            + "(eyJ[A-Za-z0-9_-]{10,}+\\.[A-Za-z0-9_-]{5,}+(?:\\.[A-Za-z0-9_-]*+)?)"),
-            new Shape("-----begin", "-----BEGIN [A-Z ]*PRIVATE KEY-----[\\s\\S]*"),
-            new Shape("://", "://[^/\\s:@]*:([^/\\s@]+)@"),
-            new Shape(
-                    "pass pwd secret token key credential",
-                    "(?i)(?:password|passwd|passphrase|(?<!by|com)pass(?![a-z])|pwd|" + NOT_OF_AWS
-                            + "|token|api[_-]?key|access[_-]?key|credential)[A-Za-z0-9_-]{0,64}"
-                            + "[\"']?\\s*+[=:]\\s*+[\"']?([^\\s\"',;&}]{3,})"),
-            new Shape(
-                    "authorization",
-                    "(?i)authorization[\"']?\\s*+[:=]\\s*+[\"']?\\s*+((?:(?:bearer|basic)\\s++)?[^\\s\"']{3,})"));
+                            + "(eyJ[A-Za-z0-9_-]{10,}+\\.[A-Za-z0-9_-]{5,}+(?:\\.[A-Za-z0-9_-]*+)?)"));
+
+    static final String KEY_HEADER = "-----BEGIN [A-Z ]*PRIVATE KEY-----";
+    static final Pattern URL_PASSWORD = Pattern.compile("://[^/\\s:@]*:([^/\\s@]+)@");
+
+    private static final List<Shape> SHAPES = Stream.concat(
+                    TOKENS.stream(),
+                    Stream.of(
+                            new Shape("-----begin", KEY_HEADER + "[\\s\\S]*"),
+                            new Shape(List.of("://"), URL_PASSWORD),
+                            new Shape(
+                                    "pass pwd secret token key credential",
+                                    "(?i)(?:password|passwd|passphrase|(?<!by|com)pass(?![a-z])|pwd|" + NOT_OF_AWS
+                                            + "|token|api[_-]?key|access[_-]?key|credential)[A-Za-z0-9_-]{0,64}"
+                                            + "[\"']?\\s*+[=:]\\s*+[\"']?([^\\s\"',;&}]{3,})"),
+                            new Shape(
+                                    "authorization",
+                                    "(?i)authorization[\"']?\\s*+[:=]\\s*+[\"']?\\s*+((?:(?:bearer|basic)\\s++)?[^\\s\"']{3,})")))
+            .toList();
 
     /** @param clues in lower case; every match contains one, and they are much cheaper to search for than the pattern */
     private record Shape(List<String> clues, Pattern pattern) {
@@ -88,6 +98,14 @@ final class Patterns {
         return SECRET_NAME.matcher(name).matches()
                 && (!HARMLESS_NAME.matcher(name).matches()
                         || SECRET_ID.matcher(name).matches());
+    }
+
+    /** The matches of token formats. */
+    static Stream<MatchResult> tokens(String text) {
+        String lowerCase = lowerCase(text);
+        return TOKENS.stream()
+                .filter(shape -> shape.mayBeIn(lowerCase))
+                .flatMap(shape -> shape.pattern().matcher(text).results());
     }
 
     /** The text without what looks like a secret. */
@@ -159,7 +177,7 @@ final class Patterns {
     }
 
     /** Letters and digits mixed, and hardly any character more frequent than another. */
-    private static boolean random(String word) {
+    static boolean random(String word) {
         boolean digits = word.chars().anyMatch(c -> c >= '0' && c <= '9');
         boolean letters = word.toLowerCase(Locale.ROOT).chars().anyMatch(c -> c >= 'a' && c <= 'z');
         boolean hex = word.length() >= 32 && word.chars().allMatch(HexFormat::isHexDigit);

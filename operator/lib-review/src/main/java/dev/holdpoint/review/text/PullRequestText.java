@@ -57,7 +57,7 @@ public final class PullRequestText {
     /** {@code STACK: title}, which becomes the subject of a squash commit. */
     public String title() {
         String stack = MarkdownText.line(change.getSpec().stacks.getFirst()) + ": ";
-        String title = MarkdownText.line(change.getSpec().title)
+        String title = MarkdownText.line(CredentialFormats.masked(change.getSpec().title))
                 .replace('[', '(')
                 .replace(']', ')')
                 .replace('`', '\'');
@@ -76,16 +76,21 @@ public final class PullRequestText {
             return marker() + "The base branch has commits that were never applied to the stack "
                     + MarkdownText.code(change.getSpec().stacks.getFirst())
                     + ". This pull request edits no file; approving it applies them.\n\n"
-                    + block(change.getSpec().reasoning)
+                    + block(reasoning())
                     + "\nDo not merge by hand: Holdpoint applies the approved plan, then merges. Closing this pull request leaves the commits unapplied until the next change of the stack.\n";
         }
         return marker() + MarkdownText.code(RosterNames.of(roster, change.getSpec().requester))
                 + " asks to change the stack "
-                + MarkdownText.code(change.getSpec().stacks.getFirst()) + ":\n\n" + block(change.getSpec().reasoning)
+                + MarkdownText.code(change.getSpec().stacks.getFirst()) + ":\n\n"
+                + block(reasoning())
                 + (state.isAdvice()
                         ? "\nHoldpoint only reviews this stack. Merge and apply as usual."
                         : "\nDo not merge by hand: Holdpoint applies the approved plan, then merges.")
                 + " Close this pull request to withdraw the change.\n";
+    }
+
+    private String reasoning() {
+        return CredentialFormats.masked(Objects.requireNonNullElse(change.getSpec().reasoning, ""));
     }
 
     /** The state in a few words of our own, for the commit status. */

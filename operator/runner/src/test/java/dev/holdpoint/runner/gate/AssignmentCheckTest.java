@@ -78,7 +78,8 @@ class AssignmentCheckTest {
                         SharedEdits.NONE,
                         UnappliedCommits.NONE,
                         new CapabilityBaselines(),
-                        new BaseDifferences()),
+                        new BaseDifferences(),
+                        List.of()),
                 plan);
     }
 

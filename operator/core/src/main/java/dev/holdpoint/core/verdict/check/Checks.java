@@ -38,6 +38,7 @@ public final class Checks {
             new PlanRoleWrites(),
             new ActsLater(),
             new SecretPublished(),
+            new CredentialPushed(),
             new ContentRemoved(),
             new Destroy(),
             new DestroyOfUnknown(),
@@ -90,6 +91,7 @@ public final class Checks {
 
     private static Verdict withoutPlan(CheckInput seen, Finding why) {
         List<Finding> findings = new ArrayList<>(new Scanned().judge(seen));
+        findings.addAll(new CredentialPushed().judge(seen));
         findings.add(why);
         return verdict(findings, Tier.NONE);
     }

@@ -47,8 +47,10 @@ final class CommitLost implements Check {
     /** The ledger may lack some of the lost effects, so any effect raises the tier. */
     private static Finding lost(CheckInput seen, List<BaseDifference.Lost> lost) {
         List<String> commits = lost.stream()
-                .map(it -> "`" + it.commit() + "`"
-                        + it.change().map(name -> " (" + name + ")").orElse(""))
+                .map(it -> it.commit().matches("0+")
+                        ? "(id unknown)"
+                        : "`" + it.commit() + "`"
+                                + it.change().map(name -> " (" + name + ")").orElse(""))
                 .toList();
         List<String> undone = lost.stream()
                 .flatMap(it -> PartlyApplied.undone(seen, it.effects(), false).stream())

@@ -24,6 +24,7 @@ final class Scanned implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         return seen.scan().stream()
+                .filter(found -> !found.rule().equals(ScanFinding.CREDENTIAL))
                 .map(found -> new Finding(
                         found.rule(),
                         severity(found),

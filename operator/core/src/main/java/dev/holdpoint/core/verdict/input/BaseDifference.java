@@ -16,7 +16,7 @@ public record BaseDifference(List<Unapplied> unapplied, List<Lost> lost, Optiona
     /** A commit with the printable address that its author claims. */
     public record Unapplied(String commit, String author) {}
 
-    /** A commit with its change, as namespace/name, and its effects, unless the ledger has lost those too. */
+    /** A commit with its change, as namespace/name, and its effects, unless the ledger has lost those too. An unknown commit is all zeros. */
     public record Lost(String commit, Optional<String> change, OrderEffects effects) {}
 
     /** The ids before and after the rewrite. */
