@@ -1,5 +1,7 @@
 package dev.holdpoint.settings;
 
+import dev.holdpoint.core.approval.Standing;
+import java.util.stream.Stream;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
@@ -44,4 +46,20 @@ public final class RosterHistory {
                         ? Optional.of(roster)
                         : Optional.empty());
     }
+
+/** Whether a history has the newest roster of a known one, or a successor that was signed under it. */
+public static boolean isKept(History known, History next) {
+return rosters(known).limit(1).allMatch(last -> rosters(next).anyMatch(it -> SignaturePolicy.nextRoster(it, new CanonicalSettings().roster(it).orThrow(), last, new CanonicalSettings().roster(last).orThrow()) instanceof Standing.InForce));
+}
+
+/** Newest first. */
+private static Stream<SettingsDocument> rosters(History history) {
+        return history.proven().reversed().stream()
+                .flatMap(it -> it.fact() instanceof SettingsRecorded(var document)
+                                && document.id().kind().equals(SignaturePolicy.ROSTER)
+                        ? Stream.of(document)
+                        : Stream.empty());
+    }
+
+    
 }

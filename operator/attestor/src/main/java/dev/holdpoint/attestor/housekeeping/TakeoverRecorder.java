@@ -115,7 +115,7 @@ record TakeoverRecorder(KubernetesClient client, Ports ports) {
             throw new Stalled(
                     "the ledger has lost version " + inForce + " of the roster, and the cluster has version "
                             + roster.getSpec().version
-                            + ", which was never in force. Two people must put the former one back (docs/operate/two-person-operations.md)");
+                            + ", which was never in force. Two people must delete it, so that the installer can create the right one (docs/operate/two-person-operations.md)");
         }
     }
 

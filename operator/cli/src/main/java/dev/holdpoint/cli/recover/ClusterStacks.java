@@ -90,7 +90,7 @@ record ClusterStacks(KubernetesClient client, History history, Consumer<String> 
                 return ", which applied " + change.getMetadata().getNamespace() + "/"
                         + change.getMetadata().getName() + " (commit " + entry.appliedCommit + ")"
                         + (entry.mergeCommit == null
-                                ? ". If it is not merged, merge its branch by hand before you install"
+                                ? " and is not merged"
                                 : "");
             }
         }

@@ -25,7 +25,8 @@ final class CopyChooser {
 
     private final CopyArchive ofLastKeys;
     private final CopyArchive ofAnyKey;
-    private final Cipher cipher;
+    private final CopyArchive byDigest;
+private final Cipher cipher;
 
     /**
      * @param lastKeys the attestor keys of the cluster that was lost
@@ -35,7 +36,8 @@ final class CopyChooser {
     CopyChooser(CopyStore store, Set<SshPublicKey> lastKeys, Set<SshPublicKey> allKeys, Cipher cipher) {
         this.ofLastKeys = new CopyArchive(store, lastKeys::contains);
         this.ofAnyKey = new CopyArchive(store, allKeys::contains);
-        this.cipher = cipher;
+        this.byDigest = new CopyArchive(store, any -> true);
+this.cipher = cipher;
     }
 
     sealed interface Choice {
@@ -111,9 +113,9 @@ final class CopyChooser {
                 .or(() -> own);
     }
 
-    /** An intact copy of exactly this state. People signed its digest, so any attestor key will do. */
+    /** An intact copy of exactly this state. People signed its digest, so any key will do, also one that the ledger has lost. */
     Optional<Intact> exactly(StateIdentity state) {
-        return firstIntact(ofAnyKey.copiesOf(state), new ArrayList<>());
+        return firstIntact(ofAnyKey.copiesOf(state), new ArrayList<>()).or(() -> firstIntact(byDigest.copiesOf(state), new ArrayList<>()));
     }
 
     private static boolean fits(CopyManifest copy, StackInLedger ledger) {

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.recover;
 
+import java.util.ArrayList;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
@@ -79,26 +80,24 @@ final class SameClusterTakeover {
                     Exit.REFUSED,
                     "no repository of this cluster is stopped, so there is nothing to take over; see `holdpoint doctor`");
         }
-        List<HasMetadata> signed =
-                cluster.all(HasMetadata.class).stream().filter(this::isSigned).toList();
-        Stream.concat(Stream.of(cluster.people()), stopped.stream())
-                .filter(it -> !signed.contains(it))
-                .findFirst()
-                .ifPresent(it -> {
-                    throw new UserError(
-                            Exit.REFUSED,
-                            "the cluster's version of " + SettingsSet.key(it)
-                                    + " was never in force. Find out who applied it, and put a signed one back.");
-                });
-        List<RecoverySpec> drafts =
-                stopped.stream().map(it -> draft(it, source.ledger(it), signed)).toList();
-        say.accept(GapDraft.EFFECTS);
+        SettingsTree tree = new SettingsTree(input, folder.settings(), SettingsFolder.files(input, folder.settings()), cluster.people());
+List<HasMetadata> signed = new ArrayList<>();
+List<RecoverySpec> drafts = new ArrayList<>();
+for (ChangeRepository repository : stopped) {
+History history = source.ledger(repository).history();
+SettingsSet recorded = SettingsSet.of(history);
+List<HasMetadata> lost = new GapDraft(history, repository).lost(cluster.all(HasMetadata.class));
+List<HasMetadata> needed = Stream.concat(Stream.of(cluster.people(), repository), lost.stream()).toList();
+needed.forEach(it -> requireSigned(it, recorded, tree));
+drafts.add(draft(repository, history, lost));
+lost.forEach(it -> say.accept("  " + texts.document(it).id() + " is recorded again" + (standing(it, recorded) instanceof Standing.NotInForce(var reasons) ? " once it is signed again: " + String.join("; ", reasons) : "")));
+cluster.all(HasMetadata.class).stream().filter(it -> (needed.contains(it) || recorded.has(it)) && !signed.contains(it)).forEach(signed::add);
+}
+say.accept(GapDraft.EFFECTS);
         if (dryRun) {
             say.accept("Nothing was written, because this is a dry run.");
             return;
-        }
-        SettingsTree tree = new SettingsTree(
-                input, folder.settings(), SettingsFolder.files(input, folder.settings()), cluster.people());
+}
         requireNoEdits(tree, signed);
         tree.catchUp(signed)
                 .forEach(it ->
@@ -114,14 +113,14 @@ final class SameClusterTakeover {
         say.accept("  3. Propose lost edits again, or the next plan undoes them. Then, in a clone: holdpoint resume");
     }
 
-    /** The signers sign the whole folder, so it gets nothing that only the installer has written. */
-    private boolean isSigned(HasMetadata object) {
-        return (((CustomResource<?, ?>) object).getStatus() instanceof SettingsStatus status
-                        && Objects.equals(status.inForce, SettingsSet.version(object)))
-                || (!(object instanceof ApproverRoster)
-                        && SignaturePolicy.settings(texts.document(object), Optional.empty(), cluster.roster())
-                                instanceof Standing.InForce);
-    }
+    /** The signers sign the whole folder, so it gets nothing that only the installer or the attestor has written. */
+private void requireSigned(HasMetadata object, SettingsSet recorded, SettingsTree tree) {
+boolean underFormerRoster = ((CustomResource<?, ?>) object).getStatus() instanceof SettingsStatus status && Objects.equals(status.inForce, SettingsSet.version(object))
+&& SignaturePolicy.settings(texts.document(object), Optional.empty(), recorded.roster()) instanceof Standing.InForce;
+if (!underFormerRoster && !recorded.has(object) && standing(object, recorded) instanceof Standing.NotInForce && tree.find(object).filter(own -> SettingsSet.same(own.object(), object)).isEmpty()) {
+throw new UserError(Exit.REFUSED, "the signatures of the cluster's " + texts.document(object).id() + " cannot be verified with what is left of the ledger. Read it with `kubectl get " + SettingsSet.key(object) + " -o yaml`. If your signers wrote it, copy its spec into the folder, and run this again.");
+}
+}
 
     /** An edit would replace the lost version before the ledger has it. */
     private static void requireNoEdits(SettingsTree tree, List<HasMetadata> signed) {
@@ -138,8 +137,7 @@ final class SameClusterTakeover {
                         }));
     }
 
-    private RecoverySpec draft(ChangeRepository repository, LedgerProof.Result.Sound ledger, List<HasMetadata> signed) {
-        History history = ledger.history();
+    private RecoverySpec draft(ChangeRepository repository, History history, List<HasMetadata> lost) {
         String name = repository.getMetadata().getName();
         Takeovers.superseded(texts.document(repository), history.settings(Takeovers.KIND, name))
                 .ifPresent(why -> {
@@ -167,28 +165,15 @@ final class SameClusterTakeover {
                 + (abandoned.isEmpty() ? "." : "; the cluster remembers entry " + abandoned.getLast().number + "."));
         RecoverySpec recovery = new RecoverySpec();
         recovery.stacks = new ClusterStacks(client, history, say).entries(states);
-        GapDraft gap = new GapDraft(history, repository);
-        List<HasMetadata> lost = gap.lost(signed);
-        gap.addTo(recovery, abandoned, lost);
-        lost.forEach(it ->
-                say.accept("  " + texts.document(it).id() + " is recorded again" + missingSignatures(it, ledger)));
-        return recovery;
+        new GapDraft(history, repository).addTo(recovery, abandoned, lost);
+return recovery;
     }
 
-    /** The ledger cannot verify a signature under a roster that it has lost, or that is replaced first. */
-    private String missingSignatures(HasMetadata lost, LedgerProof.Result.Sound ledger) {
-        SettingsDocument document = texts.document(lost);
-        Standing standing = lost instanceof ApproverRoster
-                ? SignaturePolicy.nextRoster(
-                        document,
-                        cluster.roster(),
-                        texts.document(SettingsSet.of(ledger.history()).people()),
-                        ledger.settings().rosterAt(ledger.history().number()).orElseThrow())
-                : SignaturePolicy.settings(document, Optional.empty(), cluster.roster());
-        return standing instanceof Standing.NotInForce(var reasons)
-                ? " once it is signed again: " + String.join("; ", reasons)
-                : "";
-    }
+    /** As the attestor judges a lost version: the roster under the ledger's last one, and all else under the cluster's. */
+private Standing standing(HasMetadata lost, SettingsSet recorded) {
+SettingsDocument document = texts.document(lost);
+return lost instanceof ApproverRoster ? SignaturePolicy.nextRoster(document, cluster.roster(), texts.document(recorded.people()), recorded.roster()) : SignaturePolicy.settings(document, Optional.empty(), cluster.roster());
+}
 
     private void write(SettingsTree tree, ChangeRepository installed, RecoverySpec recovery) {
         ChangeRepository next = client.getKubernetesSerialization().clone(installed);

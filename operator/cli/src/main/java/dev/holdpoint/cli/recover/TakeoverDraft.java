@@ -42,7 +42,7 @@ final class TakeoverDraft {
     private final RecoverySpec recovery = new RecoverySpec();
     private int undecided;
 
-    /** Whether a copy shows an apply that the ledger never started. */
+    /** Whether a copy is newer than the ledger, which may therefore have lost any number of entries. */
     private boolean shortened;
 
     /** Reads the ledger and the copies, and prints one line for each stack. Writes nothing. */
@@ -60,7 +60,7 @@ final class TakeoverDraft {
         FolderAgainstLedger settings = new FolderAgainstLedger(folder, repository, ledger);
         settings.require();
         say.accept("The ledger of " + repository.getSpec().url + " verifies: "
-                + ledger.history().number() + " entries, head "
+                + ledger.history().proven().size() + " entries, head "
                 + ledger.history().head().hex());
         settings.absent()
                 .forEach(id -> say.accept("warning: " + id
@@ -71,7 +71,13 @@ final class TakeoverDraft {
             throw new UserError(
                     Exit.BAD_INPUT, "the ledger's ChangeRepository has no takeover to amend; leave out --amend");
         }
-        CopyChooser copies = source.copies(repository, ofLostCluster(), versions);
+        boolean lostRepository = settings.hasLostRepository();
+List<RepositorySpec> lostCluster = ofLostCluster();
+if (lostRepository) {
+// It may name the key that signed the newest copies.
+lostCluster.add(repository.getSpec());
+}
+CopyChooser copies = source.copies(repository, lostCluster, versions);
         Map<String, StackInLedger> known = StackInLedger.all(ledger.history());
         recovery.stacks = new ArrayList<>();
         for (String stack : settings.stacks()) {
@@ -82,11 +88,10 @@ final class TakeoverDraft {
         }
         GapDraft gap = new GapDraft(ledger.history(), repository);
         List<HasMetadata> lost = gap.lost(folder.all(HasMetadata.class));
-        // The new attestor can record a newer roster only as lost settings.
-        if (shortened || (!isAmendment() && lost.stream().anyMatch(ApproverRoster.class::isInstance))) {
+        if (!isAmendment() && (shortened || lostRepository || Takeovers.isPending(repository.getSpec(), ledger.history().gaps()) || !lost.isEmpty())) {
             settings.requireNoneNewer(source.mergedSettings(repository.getSpec()));
             gap.addTo(recovery, List.of(), lost);
-            say.accept("The ledger has lost entries. " + GapDraft.EFFECTS + " Afterwards, run `holdpoint resume`.");
+            say.accept("The ledger is behind the copies or the folder. " + GapDraft.EFFECTS + " Afterwards, run `holdpoint resume`.");
         }
     }
 
@@ -112,12 +117,17 @@ final class TakeoverDraft {
         RecoveredStack entry = new RecoveredStack();
         entry.name = stack;
         entry.order = ledger.started();
-        if (decisions.skip().contains(stack)) {
+        CopyChooser.Choice choice = atLeastAsPrepared(stack, copies.choose(stack, ledger));
+if (choice instanceof CopyChooser.Choice.Found(var state, var doubt) && state.filter(it -> it.serial > ledger.serial()).isPresent()) {
+shortened = true;
+entry.accepted = doubt.orElse(null);
+}
+if (decisions.skip().contains(stack)) {
             entry.skipped = true;
             say.accept("  " + stack + ": skipped");
             return known.map(any -> entry);
         }
-        switch (copies.choose(stack, ledger)) {
+        switch (choice) {
             case CopyChooser.Choice.Refused(var why) -> {
                 undecided++;
                 say.accept("  " + stack + ": REFUSED: " + why + ". Find a newer copy, or pass --skip " + stack);
@@ -125,8 +135,7 @@ final class TakeoverDraft {
             case CopyChooser.Choice.Found(var state, var doubt) -> {
                 entry.state = state.orElse(null);
                 entry.accepted = doubt.orElse(null);
-                shortened |= ledger.unfinished().isEmpty()
-                        && state.filter(it -> it.serial > ledger.serial()).isPresent();
+                
                 String found = "  " + stack + ": "
                         + state.map(it -> "serial " + it.serial + ", digest " + it.digest)
                                 .orElse("no state");
@@ -141,7 +150,15 @@ final class TakeoverDraft {
         return Optional.of(entry).filter(it -> known.isPresent() || it.state != null || it.accepted != null);
     }
 
-    /** The number of stacks that are refused or unconfirmed. */
+    /** An earlier run has replaced the folder's attestor key, under which it may have found a newer copy. */
+private CopyChooser.Choice atLeastAsPrepared(String stack, CopyChooser.Choice choice) {
+long serial = choice instanceof CopyChooser.Choice.Found found ? found.state().map(it -> it.serial).orElse(-1L) : Long.MAX_VALUE;
+return Optional.ofNullable(repository.getSpec().recovery).filter(it -> it.gap != null && repository.getSpec().version > versions.getLast().version)
+.flatMap(it -> it.stack(stack)).filter(it -> it.accepted != null && it.state != null && it.state.serial > serial)
+.<CopyChooser.Choice>map(it -> new CopyChooser.Choice.Found(Optional.of(it.state), Optional.of(it.accepted))).orElse(choice);
+}
+
+/** The number of stacks that are refused or unconfirmed. */
     int undecided() {
         return undecided;
     }

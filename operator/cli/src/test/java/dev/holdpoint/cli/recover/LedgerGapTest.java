@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.recover;
 
+import dev.holdpoint.api.InfrastructureChange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -404,4 +405,27 @@ class LedgerGapTest {
         assertThatThrownBy(() -> append(shop.settings(takeover, "ada", "ben"), shop.vote("ada", "approve", 1)))
                 .hasMessageContaining("must be recorded first");
     }
+
+@Test
+void the_folder_gets_no_settings_that_only_a_status_calls_signed() {
+restore();
+apply(withoutBensKey(2), "mallory");
+ApproverRoster planted = world.ports().settings().rosters().getFirst();
+planted.getStatus().inForce = 2L;
+world.kube.client().resource(planted).updateStatus();
+assertThatThrownBy(this::prepare).hasMessageContaining("cannot be verified");
+}
+
+@Test
+void an_applied_change_that_is_not_merged_says_so_and_keeps_its_branch() throws Exception {
+ShopAtWork work = new ShopAtWork(world);
+work.approve();
+InfrastructureChange change = work.change();
+change.getStatus().phase = Phase.Applied;
+world.kube.client().resource(change).updateStatus();
+takeOver();
+work.control();
+assertThat(work.change().getStatus().message).contains("not merged");
+assertThat(world.git.atServer("branch")).contains("more-memory");
+}
 }

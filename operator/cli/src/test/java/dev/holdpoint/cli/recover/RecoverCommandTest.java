@@ -322,11 +322,11 @@ class RecoverCommandTest {
         assertThat(run.output()).contains("UNCONFIRMED: order 4 (agents/more-memory");
         assertThat(prepare("--accept", Shop.STACK).exit()).isZero();
         assertThat(entry().accepted).contains("has no end in the ledger");
+assertThat(prepared().getSpec().recovery.gap).as("later orders may be lost too").isNotNull();
     }
 
     @Test
     void a_state_that_moved_after_the_preparation_is_refused_until_amended() throws Exception {
-        copy("one", 3, "attestor");
         assertThat(prepare("--accept", Shop.STACK).exit()).isZero();
         endsAt(5);
         copy("one", 5, "attestor");
@@ -386,4 +386,14 @@ class RecoverCommandTest {
                     .isTrue();
         }
     }
+
+@Test
+void the_copies_of_an_attestor_key_that_the_ledger_has_lost_count() throws Exception {
+endsAt(7);
+copy("one", 7, "attestor");
+copy("one", 9, "ben");
+Files.writeString(file("ChangeRepository"), yaml.asYaml(shop.signed(shop.repository(2, "ben"), "ada", "ben")));
+assertThat(prepare("--accept", Shop.STACK).output()).contains("serial 9", "pauses applies");
+assertThat(prepare("--accept", Shop.STACK).output()).contains("is prepared already");
+}
 }

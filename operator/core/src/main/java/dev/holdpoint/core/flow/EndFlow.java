@@ -13,7 +13,10 @@ final class EndFlow {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
             return new FlowDecision<>(new Step.Wait(), "applied, and cannot be merged: " + not.why(), Actor.PLATFORM);
         }
-        if (!seen.merged()) {
+        if (!seen.merged() && seen.predatesGap()) {
+return new FlowDecision<>(new Step.Wait(), "applied, but not merged, because the ledger lost entries; propose its edits again", Actor.REQUESTER);
+}
+if (!seen.merged()) {
             return seen.group()
                     .get()
                     .beforeMerge(now)

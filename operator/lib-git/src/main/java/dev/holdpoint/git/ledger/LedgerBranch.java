@@ -1,5 +1,6 @@
 package dev.holdpoint.git.ledger;
 
+import dev.holdpoint.settings.RosterHistory;
 import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.digest.Sha256;
@@ -198,20 +199,9 @@ final class LedgerBranch {
         History known = proven.orElseThrow().history();
         Optional<State> next = Optional.of(afresh().prove(Optional.of(commit)))
                 .filter(it -> it.history().gaps().stream().anyMatch(gap -> gap.number() > known.number()))
-                .filter(it -> rosters(known)
-                        .limit(1)
-                        .allMatch(last -> rosters(it.history()).anyMatch(last::equals)));
+                .filter(it -> RosterHistory.isKept(known, it.history()));
         refused = next.isEmpty() ? commit : "";
         return next;
-    }
-
-    /** The fingerprints of the recorded rosters, newest first. */
-    private static Stream<Sha256> rosters(History history) {
-        return history.proven().reversed().stream()
-                .flatMap(it -> it.fact() instanceof SettingsRecorded(var document)
-                                && document.id().kind().equals(SignaturePolicy.ROSTER)
-                        ? Stream.of(document.fingerprint())
-                        : Stream.empty());
     }
 
     /**
