@@ -123,6 +123,77 @@ spec:
               recovery:
                 description: The states with which a new cluster takes over. Written by holdpoint recover --prepare.
                 properties:
+                  gap:
+                    description: "Set if the ledger has lost entries. The takeover then ends all open changes, voids lifts and auto-approval rules, and pauses applies."
+                    properties:
+                      abandoned:
+                        description: The lost entries that stacks remember.
+                        items:
+                          properties:
+                            head:
+                              description: Digest of the ledger entry.
+                              maxLength: 64
+                              pattern: "^[0-9a-f]{64}$"
+                              type: string
+                            number:
+                              description: Number of the ledger entry.
+                              minimum: 0.0
+                              type: integer
+                          required:
+                          - head
+                          - number
+                          type: object
+                        maxItems: 2000
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      number:
+                        description: "Number of the takeover's ledger entry, above all lost ones."
+                        minimum: 1.0
+                        type: integer
+                      settings:
+                        description: The versions of settings that the ledger lacks. They are recorded before the takeover.
+                        items:
+                          properties:
+                            kind:
+                              description: Kind of the object.
+                              maxLength: 63
+                              type: string
+                            name:
+                              description: Name of the object.
+                              maxLength: 253
+                              type: string
+                            version:
+                              description: Its spec.version.
+                              minimum: 1.0
+                              type: integer
+                          required:
+                          - kind
+                          - name
+                          - version
+                          type: object
+                        maxItems: 5000
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      surviving:
+                        description: The newest entry that the ledger still has.
+                        properties:
+                          head:
+                            description: Digest of the ledger entry.
+                            maxLength: 64
+                            pattern: "^[0-9a-f]{64}$"
+                            type: string
+                          number:
+                            description: Number of the ledger entry.
+                            minimum: 0.0
+                            type: integer
+                        required:
+                        - head
+                        - number
+                        type: object
+                    required:
+                    - number
+                    - surviving
+                    type: object
                   stacks:
                     description: The stacks that had a state or an approved plan in the former cluster.
                     items:
@@ -130,6 +201,16 @@ spec:
                         accepted:
                           description: Why the ledger cannot confirm that this is the stack's last state. The signers accept that.
                           maxLength: 1024
+                          type: string
+                        appliedCommit:
+                          description: "With a gap: the commit last applied; absent if there is none, or it is unknown."
+                          maxLength: 40
+                          pattern: "^[0-9a-f]{40}$"
+                          type: string
+                        mergeCommit:
+                          description: "With a gap: the commit that merged it into the base branch."
+                          maxLength: 40
+                          pattern: "^[0-9a-f]{40}$"
                           type: string
                         name:
                           description: Name of the stack.
