@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile.branch;
 
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -27,7 +28,7 @@ final class SignedBaselines {
                 String signed = field.apply(RecordedStack.read(document).spec());
                 fresh |= !Objects.equals(signed, value);
                 value = signed;
-            } else if (entry.entry().kind().word().equals("takeover")
+            } else if (entry.fact() instanceof LedgerGap
                     || MissingApplies.apply(context.history(), entry, context.stack())
                             .isPresent()) {
                 fresh = false;
