@@ -30,6 +30,7 @@ final class ArchitectureRules {
             "catalog",
             "attributes",
             "kubernetes",
+            "template",
             "input",
             "network",
             "iam",

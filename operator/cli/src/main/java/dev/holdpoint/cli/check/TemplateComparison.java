@@ -7,6 +7,8 @@ import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.review.catalog.CatalogFiles;
+import dev.holdpoint.review.catalog.TemplateYaml;
+import dev.holdpoint.review.text.Sentences;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,10 +116,10 @@ final class TemplateComparison {
         Value template = CatalogFiles.load()
                 .cloudFormation()
                 .parse(text)
-                .orElseThrow(
-                        () -> new PlanOptions.BadInput(
-                                "the template " + file
-                                        + " cannot be read; it must be one JSON or YAML object, without duplicate keys or YAML aliases"));
+                .orElseThrow(() -> new PlanOptions.BadInput("the template " + file + " cannot be read"
+                        + TemplateYaml.problem(text)
+                                .map(why -> " (" + Sentences.visible(why) + ")")
+                                .orElse("") + "; it must be one JSON or YAML object"));
         if (!(template.at("Resources").getFirst() instanceof Value.Fields)) {
             throw new PlanOptions.BadInput(
                     file

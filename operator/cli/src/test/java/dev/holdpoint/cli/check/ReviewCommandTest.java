@@ -103,6 +103,11 @@ class ReviewCommandTest {
         Map.of(
                         "two templates or two cdk.out",
                         review(old, template),
+                        "line 3: a key is repeated",
+                        review(
+                                template,
+                                Files.writeString(folder.resolve("twice.yaml"), "Resources:\n  A: {}\n  A: {}\n")
+                                        .toString()),
                         "cdk synth",
                         review(old, folder.toString()),
                         "has no Resources",

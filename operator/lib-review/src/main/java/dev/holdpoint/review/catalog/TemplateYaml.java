@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.CollectionStartEvent;
 import org.yaml.snakeyaml.events.Event;
@@ -20,7 +21,7 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Parses a CloudFormation template in YAML. It refuses aliases, merges and duplicate keys, on which parsers differ. */
-final class TemplateYaml {
+public final class TemplateYaml {
     private static final int MAX_DEPTH = 60;
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*+)(\\.\\d++)?");
 
@@ -29,6 +30,7 @@ final class TemplateYaml {
             "(?i)yes|no|on|off|true|false|null|[-+]?(0x[\\da-f_]++|0b[01_]++|\\d[\\d_:]*+(\\.[\\d_]*+)?(e[-+]?\\d++)?|\\.(\\d++|inf|nan))");
 
     private final Parser events;
+    private int line;
 
     private TemplateYaml(String text) {
         // SnakeYAML fails if a surrogate pair straddles the end of a full buffer, so no read fills it.
@@ -44,18 +46,35 @@ final class TemplateYaml {
 
     static Optional<Value> parse(String text) {
         try {
-            TemplateYaml yaml = new TemplateYaml(text);
-            require(yaml.takes(Event.ID.StreamStart) && yaml.takes(Event.ID.DocumentStart));
-            Value document = yaml.node(0);
-            require(yaml.takes(Event.ID.DocumentEnd) && yaml.takes(Event.ID.StreamEnd));
-            return Optional.of(document);
+            return Optional.of(new TemplateYaml(text).document());
         } catch (YAMLException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
+    /** The place and the cause of a failure to parse, for the file's author. It may quote the text. */
+    public static Optional<String> problem(String text) {
+        TemplateYaml yaml = new TemplateYaml(text);
+        try {
+            yaml.document();
+            return Optional.empty();
+        } catch (MarkedYAMLException e) {
+            return Optional.of("line " + (e.getProblemMark().getLine() + 1) + ": " + e.getProblem());
+        } catch (YAMLException | IllegalArgumentException e) {
+            return Optional.of("near line " + (yaml.line + 1) + ": " + e.getMessage());
+        }
+    }
+
+    private Value document() {
+        require(takes(Event.ID.StreamStart) && takes(Event.ID.DocumentStart), "the file is empty");
+        Value document = node(0);
+        require(takes(Event.ID.DocumentEnd) && takes(Event.ID.StreamEnd), "a second document follows");
+        return document;
+    }
+
     private Value node(int depth) {
         Event event = events.getEvent();
+        line = event.getStartMark().getLine();
         if (event instanceof ScalarEvent scalar) {
             return tagged(
                     scalar.getTag(),
@@ -63,7 +82,8 @@ final class TemplateYaml {
                             ? plain(scalar.getValue())
                             : new Value.Text(scalar.getValue()));
         }
-        require(event instanceof CollectionStartEvent && depth < MAX_DEPTH);
+        require(event instanceof CollectionStartEvent, "YAML aliases are not supported");
+        require(depth < MAX_DEPTH, "values are nested too deeply");
         return tagged(
                 ((CollectionStartEvent) event).getTag(),
                 event.is(Event.ID.MappingStart) ? mapping(depth + 1) : sequence(depth + 1));
@@ -72,10 +92,12 @@ final class TemplateYaml {
     private Value mapping(int depth) {
         Map<String, Value> entries = new TreeMap<>();
         while (!takes(Event.ID.MappingEnd)) {
-            require(events.getEvent() instanceof ScalarEvent key
-                    && key.getTag() == null
-                    && !key.getValue().equals("<<")
-                    && entries.put(key.getValue(), node(depth)) == null);
+            require(
+                    events.getEvent() instanceof ScalarEvent key
+                            && key.getTag() == null
+                            && !key.getValue().equals("<<")
+                            && entries.put(key.getValue(), node(depth)) == null,
+                    "a key is repeated, or is not a plain name");
         }
         return Value.Fields.of(entries);
     }
@@ -106,7 +128,7 @@ final class TemplateYaml {
         if (tag == null || tag.equals("tag:yaml.org,2002:str")) {
             return value;
         }
-        require(tag.matches("!\\w+"));
+        require(tag.matches("!\\w+"), "a tag is not a CloudFormation function");
         String name = tag.substring(1);
         return Value.Fields.of(Map.of(name.equals("Ref") || name.equals("Condition") ? name : "Fn::" + name, value));
     }
@@ -115,9 +137,9 @@ final class TemplateYaml {
         return events.checkEvent(kind) && events.getEvent() != null;
     }
 
-    private static void require(boolean supported) {
+    private static void require(boolean supported, String problem) {
         if (!supported) {
-            throw new YAMLException("CloudFormation may read this template differently");
+            throw new YAMLException(problem);
         }
     }
 }
