@@ -100,6 +100,18 @@ final class LostCommitRunTest {
         team.apply();
     }
 
+    @Test
+    void a_purge_that_keeps_the_message_and_drops_the_edits_is_high() throws Exception {
+        open(false);
+        onServer("git fast-export main | sed s/first/other/ | git fast-import --force --quiet");
+        assertThat(team.plan(START + resource("next")))
+                .contains(
+                        "AwaitingApproval High",
+                        "ask commit-lost",
+                        "may have dropped edits",
+                        "terraform_data.first (delete)");
+    }
+
     /** With the trigger, only the commit last applied can show that no provider was retargeted. */
     @Test
     void with_the_trigger_it_needs_a_reviewed_commit_and_is_critical() throws Exception {

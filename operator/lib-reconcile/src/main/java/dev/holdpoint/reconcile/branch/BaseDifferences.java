@@ -79,8 +79,10 @@ public final class BaseDifferences {
             // A takeover names a commit whose entries are lost.
             lost.add(new BaseDifference.Lost(UnappliedCommits.abbreviate(last), Optional.empty(), OrderEffects.NONE));
         }
+        // A rewrite can keep a commit's message and drop its edits, so the verdict compares the effects of all applies.
+        Optional<String> rewritten = recorded.map(it -> newIds.get(it.uid()));
         applies.missing().stream()
-                .filter(it -> !newIds.containsKey(it.uid()))
+                .filter(it -> rewritten.isPresent() || !newIds.containsKey(it.uid()))
                 .forEach(it -> lost.add(lost(it.approved())));
         Optional<String> newest = applies.missing().stream()
                 .map(it -> newIds.get(it.uid()))
@@ -90,9 +92,8 @@ public final class BaseDifferences {
         return new BaseDifference(
                 unapplied(context, change, newest),
                 List.copyOf(lost),
-                recorded.map(it -> newIds.get(it.uid()))
-                        .map(now -> new BaseDifference.Rewritten(
-                                UnappliedCommits.abbreviate(last), UnappliedCommits.abbreviate(now))));
+                rewritten.map(now -> new BaseDifference.Rewritten(
+                        UnappliedCommits.abbreviate(last), UnappliedCommits.abbreviate(now))));
     }
 
     private static BaseDifference.Lost lost(PlanApproved approved) {

@@ -75,7 +75,7 @@ public final class ChangeBranch {
      * @param unapplied commits below the change commit whose edits the plan includes
      * @param capabilities finds what is new since the baseline
      * @param differences finds the commits that the review names
-     * @param credentials in the lines that the change commit adds
+     * @param credentials in the lines that the change commit and the unapplied commits add
      */
     public record Standing(
             String changeCommit,

@@ -85,7 +85,7 @@ final class ChangeChecks {
                                 unapplied,
                                 capabilities,
                                 differences,
-                                scanned.credentials(context, diff))));
+                                scanned.credentials(context, diff, unapplied))));
         };
     }
 

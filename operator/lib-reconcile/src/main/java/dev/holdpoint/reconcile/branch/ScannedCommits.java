@@ -11,6 +11,7 @@ import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.ChangeDiff;
+import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.reconcile.modules.ModuleStore;
 import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.RoundDerivation;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reads and scans each stack's files at a commit once. Every step of a change needs them, and a commit's files never change. The files
@@ -78,14 +80,20 @@ final class ScannedCommits {
                         before, after, context.settings().stack().getSpec()));
     }
 
-    /** The credentials that a change commit adds. */
-    List<ScanFinding> credentials(ChangeContext context, ChangeDiff diff) {
+    /** The credentials that a change commit adds, and those that its unapplied commits add to the stack's inputs. */
+    List<ScanFinding> credentials(ChangeContext context, ChangeDiff diff, UnappliedCommits unapplied) {
+        String since = unapplied.applied().orElse(diff.base());
         return scanned(
                 context,
-                diff.commit(),
+                List.of(since, diff.commit()),
                 () -> new AddedCredentials(
-                                diff.edited(),
-                                path -> context.repository().file(diff.base(), path),
+                                Stream.concat(
+                                                diff.edited().stream(),
+                                                context.repository().touched(since, diff.base()).keySet().stream()
+                                                        .filter(diff::isInput))
+                                        .distinct()
+                                        .toList(),
+                                path -> context.repository().file(since, path),
                                 path -> context.repository().file(diff.commit(), path))
                         .findings());
     }

@@ -6,6 +6,7 @@ import dev.holdpoint.core.scan.ScanFinding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +40,17 @@ public final class AddedCredentials {
         this.after = after;
     }
 
-    private record Found(String path, int line, String kind, String value, boolean marked) {}
+    private record Found(String path, int line, String kind, String value, boolean marked) {
+        boolean mayBePushed() {
+            return marked || kind.equals(CredentialFormats.KEY_ID);
+        }
+    }
 
     /** Why edits that are not pushed yet may not be. A credential that they only move or reformat is in Git already. */
     public List<EditFinding> refusals() {
         List<Found> found = paths.stream()
                 .flatMap(this::recognised)
-                .filter(it -> !it.marked())
+                .filter(it -> !it.mayBePushed())
                 .toList();
         Set<String> pushed = found.isEmpty()
                 ? Set.of()
@@ -72,15 +77,15 @@ public final class AddedCredentials {
         Stream.concat(
                         paths.stream()
                                 .flatMap(this::recognised)
+                                .sorted(Comparator.comparing(Found::mayBePushed))
                                 .map(it -> finding(
                                         it.path(),
                                         it.line(),
                                         it.kind() + (it.marked() ? ", which its author marked as a false alarm" : ""),
                                         ScanFinding.Weight.ASK)),
                         paths.stream().flatMap(this::named))
-                .limit(MAX_FOUND)
-                .forEach(it -> byPlace.putIfAbsent(it.place(), it));
-        return List.copyOf(byPlace.values());
+                .forEachOrdered(it -> byPlace.putIfAbsent(it.place(), it));
+        return byPlace.values().stream().limit(MAX_FOUND).toList();
     }
 
     private static ScanFinding finding(String path, int line, String kind, ScanFinding.Weight weight) {

@@ -9,13 +9,20 @@ import java.util.stream.Stream;
 
 /** Recognises credentials by the redaction's formats. A wrong refusal costs more than a wrong mask, so examples, names and references are left out. */
 public final class CredentialFormats {
+    private static final String KEY_LINES = "[A-Za-z0-9+/]{40}[A-Za-z0-9+/=\\s\\\\]*+";
+
+    /** Quotes and comment signs between a key's lines. Other text ends the key, so that a mask cannot hide it from reviewers. */
+    private static final String BETWEEN_LINES = "[\"'#>,;*+\\s]++";
+
     /** The body may follow escaped line breaks, or the headers of an encrypted key. */
     private static final Pattern PRIVATE_KEY = Pattern.compile(
-            Patterns.KEY_HEADER + "(?:(?!-----)[\\s\\S]){0,200}?([A-Za-z0-9+/]{40}[A-Za-z0-9+/=\\s\\\\]*+)");
+            Patterns.KEY_HEADER + "(?:(?!-----)[\\s\\S]){0,200}?(" + KEY_LINES + "(?:" + BETWEEN_LINES + KEY_LINES
+                    + ")*+(?:" + BETWEEN_LINES + "[A-Za-z0-9+/=\\\\]++(?=" + BETWEEN_LINES + "-----END))?)");
 
     private static final Pattern PLACEHOLDER = Pattern.compile(
             "(?i)example|placeholder|redacted|change.?(?:me|it)|replace|dummy|your[_-]|xxxxx|\\*\\*\\*|\\.\\.\\."
-                    + "|[$%#{]\\{|\\$\\(|^[$<{\\[(]|^%(?:\\[\\d]|\\(\\w+\\))?[sv]$|^(?:my|db)?[_-]?(?:pass(?:word|wd)?|pwd?|secret|token)$");
+                    + "|[$%#{]\\{|\\$\\(|^\\$++(?:\\d|[a-z_][\\w.:]*+)$|^[<{\\[(].*[>}\\])]$"
+                    + "|^%(?:\\[\\d]|\\(\\w+\\))?[sv]$|^(?:my|db)?[_-]?(?:pass(?:word|wd)?|pwd?|secret|token)$");
 
     /** Ids of AWS principals, and publishable keys. */
     private static final Pattern PUBLIC = Pattern.compile("AROA|AIDA|pk[_-]");
@@ -24,6 +31,15 @@ public final class CredentialFormats {
     private static final Pattern WEAK_PREFIX = Pattern.compile("(?:sk|rk|tok|whsec)[_-]");
 
     private static final int AWS_KEY_LENGTH = 20;
+
+    /** Mixed case tells a secret access key from a commit id. */
+    private static final Pattern AWS_SECRET =
+            Pattern.compile("(?<![A-Za-z0-9+/])(?=.{0,39}[A-Z])(?=.{0,39}[a-z])[A-Za-z0-9+/]{40}(?![A-Za-z0-9+/=])");
+
+    private static final int AWS_PAIR_DISTANCE = 300;
+
+    /** The kind of an id without its secret key, which alone grants nothing. */
+    static final String KEY_ID = "an AWS access key id";
 
     private CredentialFormats() {}
 
@@ -39,7 +55,7 @@ public final class CredentialFormats {
     static List<Match> in(String text) {
         return Stream.of(
                         Patterns.tokens(text)
-                                .map(it -> Match.of(it, "an access token or key"))
+                                .map(it -> Match.of(it, isLoneKeyId(text, it) ? KEY_ID : "an access token or key"))
                                 .filter(it -> isToken(text, it)),
                         PRIVATE_KEY.matcher(text).results().map(it -> Match.of(it, "a private key")),
                         Patterns.URL_PASSWORD
@@ -74,6 +90,22 @@ public final class CredentialFormats {
         return PLACEHOLDER.matcher(value).find();
     }
 
+    private static boolean isKeyId(String token) {
+        return token.startsWith("AKIA") || token.startsWith("ASIA");
+    }
+
+    private static boolean isLoneKeyId(String text, MatchResult token) {
+        return isKeyId(token.group())
+                && AWS_SECRET
+                        .matcher(text)
+                        .region(
+                                Math.max(0, token.start() - AWS_PAIR_DISTANCE),
+                                Math.min(text.length(), token.end() + AWS_PAIR_DISTANCE))
+                        .useTransparentBounds(true)
+                        .results()
+                        .allMatch(it -> isPlaceholder(it.group()));
+    }
+
     private static boolean isToken(String text, Match match) {
         String token = text.substring(match.start(), match.end());
         boolean insideWord = match.start() > 0
@@ -82,7 +114,7 @@ public final class CredentialFormats {
         if (insideWord || isPlaceholder(token) || PUBLIC.matcher(token).lookingAt()) {
             return false;
         }
-        if (token.startsWith("AKIA") || token.startsWith("ASIA")) {
+        if (isKeyId(token)) {
             return token.length() == AWS_KEY_LENGTH;
         }
         return !WEAK_PREFIX.matcher(token).lookingAt() || Patterns.random(token);

@@ -12,8 +12,9 @@ import java.util.stream.IntStream;
 
 /** Finds the literals in a file that only their name makes suspicious, such as that of {@code password}. */
 final class NamedLiterals {
+    /** A value without quotes is bounded, because each name inside it starts another search. */
     private static final Pattern ASSIGNMENT = Pattern.compile(
-            "(?<![\\w:/-])([\\w-]{3,80}+)[\"']?[ \\t]*+(?:=|:(?=[ \"]))[ \\t]*+(?:\"([^\"\\s]++)\"|'([^'\\s]++)'|([^\\s\"']++)[ \\t]*+$)");
+            "(?<![\\w:/-])([\\w-]{3,80}+)[\"']?[ \\t]*+(?:=|:(?=[ \"]))[ \\t]*+(?:\"([^\"\\s]++)\"|'([^'\\s]++)'|([^\\s\"']{1,256}+)[ \\t]*+$)");
 
     /** Gives its name to the {@code default} or {@code value} in the same block. */
     private static final Pattern LABEL = Pattern.compile("\\b(?:variable|name\"?\\s*+[=:])\\s*+\"?([\\w/.-]{1,80}+)");

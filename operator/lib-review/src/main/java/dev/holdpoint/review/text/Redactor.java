@@ -113,7 +113,8 @@ public final class Redactor {
             Set<String> inTemplates) {
         Set<String> all = new HashSet<>(plan.words().secrets());
         all.addAll(secrets);
-        all.addAll(StackParameters.secrets(plan, documents));
+        all.addAll(StackParameters.secrets(
+                plan, documents, (name, value) -> NamedSecrets.isSecret(Map.of(name, value), name)));
         Stream.concat(plan.actions().stream(), plan.drift().stream()).forEach(action -> {
             all.addAll(Marks.replacedSecrets(action.before(), action.after()));
             all.addAll(HiddenFields.of(documents, action));

@@ -25,7 +25,8 @@ final class AddedCredentialsTest {
                 TOKEN,
                 "glpat" + "-" + RANDOM,
                 "sk" + "_live_" + RANDOM,
-                "AKIA" + RANDOM.substring(0, 16).toUpperCase(Locale.ROOT),
+                "postgres://app:$9" + RANDOM + "@db",
+                "postgres://app:(" + RANDOM + "@db",
                 "postgres://app:" + RANDOM + "@db/app",
                 "postgres://${var.user}:" + RANDOM + "@db",
                 HEADER + "\\n" + RANDOM + RANDOM,
@@ -49,6 +50,7 @@ final class AddedCredentialsTest {
                 "a = \"postgres://app:${var.password}@db\"",
                 "a = format(\"mysql://%s:%s@db\", a, b)",
                 "# https://user:password@host",
+                "# https://user:$DB_PASS@host or https://user:<word>@host",
                 "a = \"sk-production-cluster-01\"",
                 "a = \"AKIA" + "IOSFODNN7EXAMPLE\"",
                 "a = \"" + HEADER + "\\n${var.key}\"",
@@ -108,6 +110,36 @@ final class AddedCredentialsTest {
                 path -> file(TOKEN).filter(any -> path.equals("new")));
         assertThat(added.refusals()).isEmpty();
         assertThat(added.findings()).hasSize(1);
+    }
+
+    @Test
+    void an_aws_key_id_is_refused_only_beside_its_secret() {
+        String id = "AKIA" + RANDOM.substring(0, 16).toUpperCase(Locale.ROOT);
+        assertThat(edit("", id).refusals()).isEmpty();
+        assertThat(edit("", id).findings().getFirst().saw()).contains("key id").doesNotContain(id);
+        assertThat(CredentialFormats.masked(id)).doesNotContain(id);
+        assertThat(edit("", id + "\nb=" + RANDOM + "/a+b").refusals()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n# ", "\n> ", "\",\n  \"", "\\n\" +\n  \""})
+    void a_key_includes_all_its_quoted_or_prefixed_lines(String between) {
+        String key = String.join(between, HEADER, "A".repeat(64), RANDOM + RANDOM, "last==", "-----END");
+        assertThat(CredentialFormats.masked(key)).doesNotContain(RANDOM, "last");
+        assertThat(edit(key, key.replace("q7", "r8")).refusals()).hasSize(1);
+    }
+
+    @Test
+    void marked_lines_do_not_crowd_out_a_credential() {
+        String marked = (TOKEN + " # holdpoint:not-a-secret\n").repeat(25);
+        assertThat(edit("", marked + (TOKEN + " ").repeat(25) + "\n" + TOKEN).findings())
+                .extracting(ScanFinding::place)
+                .startsWith("a.tf:26", "a.tf:27");
+    }
+
+    @Test
+    void a_megabyte_of_assignments_on_one_line_is_read() {
+        assertThat(edit("", "aaa=".repeat(250_000) + " x").findings()).isEmpty();
     }
 
     private static AddedCredentials edit(String before, String after) {

@@ -221,4 +221,31 @@ class TemplateEffectsTest {
                 .put("constant_value", "Shop");
         assertThat(created.effects()).isEqualTo("create Fn");
     }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        DynamoDB::Table, DeletionProtectionEnabled, yes, false, true
+        DynamoDB::Table, DeletionProtectionEnabled, "True", false, true
+        DynamoDB::Table, DeletionProtectionEnabled, !ImportValue safe, false, true
+        DynamoDB::Table, PointInTimeRecoverySpecification, !ImportValue safe, {}, {PointInTimeRecoveryEnabled: true}
+        DynamoDB::GlobalTable, Replicas, !ImportValue all, [{Region: eu-west-1}], !ImportValue all
+        SQS::Queue, MessageRetentionPeriod, !Ref AWS::NoValue, 60, 345600
+        RDS::DBInstance, BackupRetentionPeriod, !Ref AWS::NoValue, 0, 7
+        """)
+    void a_protection_that_is_not_spelled_out_is_guarded(
+            String type, String name, String old, String lower, String safe) {
+        String template = "Resources:\n  A:\n    Type: AWS::" + type + "\n    Properties:\n      " + name + ": ";
+        assertThat(new TemplatePlan(template + old, template + lower).outcome()).contains("guarded");
+        assertThat(new TemplatePlan(template + old, template + safe).outcome()).isIn("NORMAL", "HIGH");
+    }
+
+    @Test
+    void a_parameter_with_the_name_of_a_secret_is_masked_where_it_is_used() {
+        TemplatePlan plan = new TemplatePlan(
+                SHOP,
+                SHOP.replace("Parameters:", "Parameters:\n  DbPassword: {Type: String}")
+                        .replace("!Ref Orders", "!Ref DbPassword"));
+        plan.after.withObject("/parameters").put("DbPassword", "orchid-tuesday");
+        assertThat(plan.review()).contains("TABLE").doesNotContain("orchid-tuesday");
+    }
 }

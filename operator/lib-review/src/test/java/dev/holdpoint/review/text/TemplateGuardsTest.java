@@ -71,6 +71,13 @@ class TemplateGuardsTest {
             stack.put("template_url", "https://s3.eu-west-1.amazonaws.com/assets/" + key);
         });
         plan.after.set("template_body", plan.before.get("template_body"));
+        plan.plan
+                .withArray("/configuration/root_module/resources")
+                .addObject()
+                .put("address", STACK)
+                .put("mode", "managed")
+                .withArray("/expressions/template_url/references")
+                .add("aws_s3_object.template.key");
         return object;
     }
 
@@ -169,7 +176,18 @@ class TemplateGuardsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"content", "bucket", "key", "source", "host", "version", "second object"})
+    @ValueSource(
+            strings = {
+                "content",
+                "bucket",
+                "key",
+                "source",
+                "host",
+                "version",
+                "second object",
+                "old text",
+                "no reference"
+            })
     void a_url_is_unreadable_unless_it_names_exactly_the_uploaded_text(String other) {
         TemplatePlan plan = edit(SHOP, "128", "256");
         ObjectNode object = upload(plan, "delete", "create").withObject("/after");
@@ -177,6 +195,9 @@ class TemplateGuardsTest {
         switch (other) {
             case "host" -> plan.after.put("template_url", url.replace("amazonaws.com", "example.com"));
             case "version" -> plan.after.put("template_url", url + "?versionId=1");
+            case "no reference" -> plan.plan.remove("configuration");
+            case "old text" ->
+                plan.plan.withObject("/resource_changes/1/change/before").set("key", object.get("key"));
             case "second object" ->
                 plan.add("aws_s3_object.second", "create")
                         .withObject("/change")
@@ -197,5 +218,49 @@ class TemplateGuardsTest {
         assertThat(plan.outcome()).isEqualTo("NORMAL");
         plan.after.put("template_body", deployed.replace("128", "256"));
         assertThat(plan.outcome()).isEqualTo("guarded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Resources: {Inner: {Type: 'AWS::CloudFormation::Stack', Properties: {TemplateURL: first}}}",
+                "Resources: {first: {Type: 'AWS::CloudFormation::Stack'}}",
+                "{Transform: Macro, Resources: {first: {Type: 'AWS::Serverless::SimpleTable'}}}",
+                "Resources: {first: &a {Type: 'AWS::DynamoDB::Table'}, Copy: *a}"
+            })
+    void a_guard_covers_the_tables_that_an_unreadable_template_may_have(String template) {
+        TemplatePlan plan = edit(template, "first", "second");
+        assertThat(under(new Guard("data", List.of(), List.of("aws_dynamodb_table"), Set.of()), plan))
+                .contains("guarded");
+        assertThat(under(new Guard("data", List.of("*.Orders"), List.of(), Set.of()), plan))
+                .contains("guarded");
+        assertThat(under(new Guard("data", List.of("module.db.*"), List.of("google_*"), Set.of()), plan))
+                .doesNotContain("guarded");
+    }
+
+    @Test
+    void an_edit_may_replace_a_custom_resource_and_each_is_named() {
+        String resource = "{Type: 'Custom::Database', Properties: {Name: first}}";
+        String template = "Resources: {A: " + resource + ", B: " + resource + "}";
+        String cause = "replace the custom resource `" + STACK + ".aws_cloudformation_custom_resource.";
+        assertThat(edit(template, "first", "second").review()).contains("Refused", cause + "A", cause + "B");
+        assertThat(edit(template.replace("Database", "CDKBucketDeployment"), "first", "second")
+                        .outcome())
+                .isEqualTo("HIGH");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"!Equals [LONG, b]", "!Equals [!Sub '${WithTableBLANK}', b]"})
+    void text_counts_each_time_that_it_is_evaluated(String test) {
+        String condition = test.replace("LONG", "a".repeat(50_000)).replace("BLANK", " ".repeat(50_000));
+        String repeated = "!Or [" + "!Condition Big, ".repeat(200) + "!Condition Big]\n  Big: " + condition;
+        assertThat(edit(SHOP, "!Equals [!Ref WithTable, \"yes\"]", repeated).review())
+                .contains("expands to more");
+    }
+
+    @Test
+    void a_long_delimiter_is_unreadable() {
+        assertThat(edit(SHOP, "128", "!Split [" + "a".repeat(101) + ", b]").review())
+                .contains("Refused", "delimiter");
     }
 }

@@ -14,7 +14,7 @@ final class CommitLost implements Check {
     static final Rule RULE = new Rule(
             "commit-lost",
             "the base branch lacks an applied commit",
-            "ask, high, with `maintenance`; otherwise note, as for an empty plan or a commit with a new id",
+            "ask, high, with `maintenance`; otherwise note, as for an empty plan or a rewrite that undoes nothing",
             "A plan without the commit's edits undoes them.");
 
     @Override
@@ -25,7 +25,7 @@ final class CommitLost implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         BaseDifference base = seen.background().orders().base();
-        // After a rewrite, an apply without edits looks lost too, because it has no commit to be found by.
+        // After a rewrite, only the plan shows whether the edits of an apply have survived.
         List<BaseDifference.Lost> lost = base.lost().stream()
                 .filter(it -> base.rewritten().isEmpty()
                         || !PartlyApplied.undone(seen, it.effects(), false).isEmpty())
@@ -38,8 +38,10 @@ final class CommitLost implements Check {
 
     private static Finding rewritten(BaseDifference.Rewritten commit) {
         return RULE.note(Tier.NONE)
-                .saw("the base branch was rewritten: the change last applied, `" + commit.applied() + "`, is now `"
-                        + commit.now() + "`. This plan includes any edits that the rewrite made.")
+                .saw(
+                        "the base branch was rewritten: the change last applied, `" + commit.applied() + "`, is now `"
+                                + commit.now()
+                                + "`. This plan includes any edits that the rewrite made. Earlier commits were not checked for direct pushes.")
                 .because("A rewrite can change files without a review.")
                 .approvers("Check that the plan applies no placeholder of a purged secret.");
     }
@@ -61,8 +63,11 @@ final class CommitLost implements Check {
                 ? " Effects that this change's edits do not explain may undo that work."
                 : " These effects undo or overwrite that work: " + FindingPhrases.list(undone) + ".";
         return (acts && seen.terms().maintenance() ? RULE.ask(Tier.HIGH) : RULE.note(Tier.NONE))
-                .saw("the base branch was set back or rewritten, and has lost the applied commit"
-                        + (lost.size() == 1 ? " " : "s ") + FindingPhrases.first(commits) + "." + (acts ? effects : ""))
+                .saw((seen.background().orders().base().rewritten().isPresent()
+                                ? "the rewrite may have dropped edits of"
+                                : "the base branch was set back or rewritten, and has lost")
+                        + " the applied commit" + (lost.size() == 1 ? " " : "s ") + FindingPhrases.first(commits) + "."
+                        + (acts ? effects : ""))
                 .approvers(
                         "To keep that work, push the commits back from a clone, or repeat their edits in this change.",
                         "Approve only if every effect is intended.");

@@ -8,6 +8,7 @@ import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.core.verdict.input.GuardExemption;
 import dev.holdpoint.core.verdict.input.StateFacts;
+import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -110,10 +111,12 @@ public final class GuardMatches {
 
     private boolean covers(Guard guard, ClassifiedChange one, String address) {
         if (one.member().isPresent()) {
-            return guard.covers(address, one.facts());
+            return guard.covers(address, one.facts())
+                    || (one.member().get().isNested() && guard.mayCoverBelow(address));
         }
         return guard.covers(address, seen.terms().catalog().facts(one.action(), address))
                 || !coveredInside(guard, one, address).isEmpty()
+                || (one.stack().filter(TemplateRole.Stack::hasUnlisted).isPresent() && guard.mayCoverBelow(address))
                 || (one.stack().isPresent()
                         && guard.addresses().stream()
                                 .anyMatch(entry -> Guard.mayBeInTemplate(entry, List.of(address))));

@@ -13,6 +13,7 @@ import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.ReferenceTarget;
+import dev.holdpoint.core.verdict.template.ImplicitProtections;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -130,6 +131,10 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
                             path,
                             word(side, one.action().before().at(path)),
                             word(side, one.action().after().at(path))));
+                } else if (!moot && one.member().isPresent()) {
+                    ImplicitProtections.lowered(path, side, before, after)
+                            .ifPresent(old -> found.add(new LoweredProtection(
+                                    one, path, old, word(one.action().after().at(path)))));
                 }
             });
         }

@@ -7,7 +7,7 @@ import java.util.Optional;
  * How a change's base commit differs from the commits that were applied to its stack. Commit ids are abbreviated.
  *
  * @param unapplied the commits that changed the stack's inputs and were never applied, newest first
- * @param lost the applied commits that the base branch has under no id, newest first
+ * @param lost the applied commits whose edits the base branch may lack, newest first
  * @param rewritten present if the base branch has the commit last applied under another id
  */
 public record BaseDifference(List<Unapplied> unapplied, List<Lost> lost, Optional<Rewritten> rewritten) {

@@ -64,6 +64,20 @@ public record Guard(
                         type || entry.startsWith(stack + ".") || entry.startsWith(Address.configured(stack) + "."));
     }
 
+    /** Whether it may cover a resource of an unreadable template that is deployed at this address. */
+    public boolean mayCoverBelow(String address) {
+        return !holds.isEmpty()
+                || types.stream().anyMatch(pattern -> mayStartWith(pattern, "aws_"))
+                || addresses.stream()
+                        .anyMatch(pattern -> mayStartWith(pattern, address + ".")
+                                || mayStartWith(pattern, Address.configured(address) + "."));
+    }
+
+    private static boolean mayStartWith(String pattern, String prefix) {
+        int star = pattern.indexOf('*');
+        return pattern.startsWith(prefix) || (star >= 0 && prefix.startsWith(pattern.substring(0, star)));
+    }
+
     private boolean names(String address, TypeFacts facts) {
         return addresses.stream().anyMatch(pattern -> fitsAddress(pattern, address))
                 || types.stream().anyMatch(pattern -> fits(pattern, facts.type()))

@@ -18,6 +18,10 @@ import java.util.regex.Pattern;
  */
 final class Evaluator {
     private static final int MAX_DEPTH = 100;
+
+    /** The time to search for a delimiter grows with the square of its length. */
+    private static final int MAX_DELIMITER = 100;
+
     private static final String INVALID = "has an invalid function call";
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^${}]*+)}");
     private static final Value NO_SEPARATOR = new Value.Text("");
@@ -37,6 +41,7 @@ final class Evaluator {
 
     /** The value of the named condition: true, false, or the call that decides it. */
     Value condition(Value name) {
+        spend(ownLength(name));
         Value definition =
                 Nodes.get(Nodes.get(template, "Conditions"), name.plain().orElse(""));
         UnreadableTemplate.unless(!definition.isEmpty(), "uses a condition that it does not define");
@@ -49,6 +54,7 @@ final class Evaluator {
     }
 
     Value value(Value node) {
+        spend(ownLength(node));
         return nested(() -> {
             Optional<String> function = Nodes.function(node);
             return function.isPresent()
@@ -71,8 +77,14 @@ final class Evaluator {
         UnreadableTemplate.unless(budget >= 0, "expands to more than Holdpoint evaluates");
     }
 
+    /** The characters of a scalar, or of an object's keys. */
+    private static long ownLength(Value node) {
+        return node.plain().orElse("").length()
+                + Nodes.fields(node).keySet().stream().mapToLong(String::length).sum();
+    }
+
     private Value charged(Value value) {
-        Nodes.all(value).forEach(node -> spend(4L + node.plain().orElse("").length()));
+        Nodes.all(value).forEach(node -> spend(4 + ownLength(node)));
         return value;
     }
 
@@ -115,6 +127,7 @@ final class Evaluator {
     }
 
     private Value reference(String name) {
+        spend(name.length());
         int dot = name.indexOf('.');
         return dot < 0
                 ? parameters.getOrDefault(name, Nodes.call("Ref", new Value.Text(name)))
@@ -168,13 +181,16 @@ final class Evaluator {
                     case "Fn::Select" ->
                         fixed.filter(all -> word.matches("\\d{1,6}") && Integer.parseInt(word) < all.size())
                                 .map(all -> all.get(Integer.parseInt(word)));
-                    default -> Nodes.literal(second).map(text -> split(text, Pattern.quote(word)));
+                    default -> Nodes.literal(second).map(text -> split(text, word));
                 })
                 .map(result -> markedAs(Nodes.list(first, second), result));
     }
 
     static Value split(String text, String separator) {
-        return new Value.Many(Arrays.stream(text.split(separator, -1))
+        UnreadableTemplate.unless(
+                separator.length() <= MAX_DELIMITER,
+                "splits at a delimiter of more than " + MAX_DELIMITER + " characters");
+        return new Value.Many(Arrays.stream(text.split(Pattern.quote(separator), -1))
                 .<Value>map(Value.Text::new)
                 .toList());
     }
@@ -208,6 +224,7 @@ final class Evaluator {
     private Value substitution(Value argument) {
         List<Value> pair = argument instanceof Value.Many ? arguments(argument, 2) : List.of(argument, Value.nothing());
         String text = pair.getFirst().plain().orElseThrow(() -> new UnreadableTemplate(INVALID));
+        spend(text.length());
         Map<String, Value> own = Nodes.fields(pair.getLast());
         List<Value> parts = new ArrayList<>();
         Matcher variable = VARIABLE.matcher(text);

@@ -70,11 +70,12 @@ public final class StackExpansion {
             return unexpanded(OPAQUE.get(action.type()), "the template is deployed through a stack set or a catalog");
         }
         if (Set.of(Effect.IMPORT, Effect.MOVE, Effect.FORGET, Effect.UNKNOWN).contains(action.effect())) {
-            return List.of(
-                    stack(action, new TemplateRole.Stack(action, written(), false, 0, Optional.empty(), List.of())));
+            return List.of(stack(
+                    action,
+                    new TemplateRole.Stack(action, written(), hasUnlisted(), false, 0, Optional.empty(), List.of())));
         }
         Value deployed = sources.deployed(action.before());
-        Value planned = sources.planned(action.after());
+        Value planned = sources.planned(action);
         String which = "the deployed template ";
         try {
             Map<String, TemplateResource> before = resources(
@@ -90,7 +91,13 @@ public final class StackExpansion {
             Part own = stack(
                     action.of(own(action.before(), deployed), own(action.after(), planned)),
                     new TemplateRole.Stack(
-                            action, facts(before.values()), true, diff.parts().size(), diff.unpredictable(), cautions));
+                            action,
+                            facts(before.values()),
+                            hasUnlisted(),
+                            true,
+                            diff.parts().size(),
+                            diff.unpredictable(),
+                            cautions));
             return Stream.concat(Stream.of(own), diff.parts().stream()).toList();
         } catch (UnreadableTemplate e) {
             return unexpanded(OPAQUE.get("aws_cloudformation_stack_set"), which + e.getMessage());
@@ -119,12 +126,13 @@ public final class StackExpansion {
                                 ResourceEdit.changed(Canonical.of(action.before()), Canonical.of(action.after())))
                         || (!Nodes.get(action.after().bare(), TemplateSources.URL)
                                         .isEmpty()
-                                && sources.planned(action.after()).isEmpty()));
+                                && sources.planned(action).isEmpty()));
         return List.of(stack(
                 action,
                 new TemplateRole.Stack(
                         action,
                         written(),
+                        hasUnlisted(),
                         false,
                         0,
                         Optional.of("update it with unknown effects, because " + why)
@@ -134,6 +142,15 @@ public final class StackExpansion {
 
     private Part stack(PlannedAction shown, TemplateRole.Stack role) {
         return new Part(shown, catalog.facts(action, action.address()), role);
+    }
+
+    private boolean hasUnlisted() {
+        return OPAQUE.containsKey(action.type())
+                || sources.parse(sources.deployed(action.before()))
+                        .map(it -> TemplateResource.usesMacro(it)
+                                || TemplateResource.writtenIn(it, catalog.cloudFormation()).stream()
+                                        .anyMatch(TemplateResource::isNested))
+                        .orElse(true);
     }
 
     private Map<String, TypeFacts> written() {
@@ -162,7 +179,7 @@ public final class StackExpansion {
                 !text.isEmpty(),
                 Nodes.get(stack, TemplateSources.URL).isEmpty()
                         ? "is not in the plan"
-                        : "is at a URL that is not this stack's own upload under a key with its SHA-256");
+                        : "is at a URL that does not refer to this stack's own upload under a key with its SHA-256");
         Value template = sources.parse(text)
                 .orElseThrow(() ->
                         new UnreadableTemplate("is not valid JSON or YAML, or has duplicate keys or YAML aliases"));

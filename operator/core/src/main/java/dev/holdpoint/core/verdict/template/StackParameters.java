@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -146,8 +147,8 @@ public final class StackParameters {
         return all.isEmpty() ? object : Nodes.with(object, member, Value.Fields.of(all));
     }
 
-    /** The values and defaults of all {@code NoEcho} parameters in a plan. The engine does not mark them. */
-    public static Set<String> secrets(Plan plan, Catalog catalog) {
+    /** The values and defaults of a plan's parameters that are {@code NoEcho} or have a secret's name. The engine does not mark them. */
+    public static Set<String> secrets(Plan plan, Catalog catalog, BiPredicate<String, Value> isNamedSecret) {
         Set<String> secrets = new HashSet<>();
         TemplateSources sources = new TemplateSources(plan, catalog.cloudFormation());
         Stream.concat(plan.actions().stream(), plan.drift().stream())
@@ -155,11 +156,24 @@ public final class StackParameters {
                 .forEach(action -> {
                     List<Value> templates = sources.documents(action);
                     Set<String> hidden = hidden(templates, action.before());
+                    values(templates, action)
+                            .filter(it -> isNamedSecret.test(it.getKey(), it.getValue()))
+                            .forEach(it -> hidden.add(it.getKey()));
                     Stream.concat(
                                     templates.stream().map(it -> markedDefaults(it, hidden)),
                                     Stream.of(action.before(), action.after()).map(it -> marked(it, hidden)))
                             .forEach(it -> secrets.addAll(Marks.secrets(it)));
                 });
         return secrets;
+    }
+
+    /** Each parameter's name with its defaults, and with its old and new value. */
+    private static Stream<Map.Entry<String, Value>> values(List<Value> templates, PlannedAction stack) {
+        return Stream.concat(
+                        templates.stream()
+                                .map(it -> Nodes.map(
+                                        Nodes.get(it, "Parameters"), declared -> Nodes.get(declared, "Default"))),
+                        Stream.of(stack.before(), stack.after()).map(it -> Nodes.get(it, "parameters")))
+                .flatMap(it -> Nodes.fields(it).entrySet().stream());
     }
 }

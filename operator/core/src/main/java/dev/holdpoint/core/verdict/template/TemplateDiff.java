@@ -3,6 +3,7 @@ package dev.holdpoint.core.verdict.template;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class TemplateDiff {
     }
 
     Optional<String> unpredictable() {
-        return unpredictable.stream().findFirst();
+        return unpredictable.isEmpty() ? Optional.empty() : Optional.of(FindingPhrases.first(unpredictable));
     }
 
     List<String> cautions() {

@@ -28,7 +28,7 @@ record TemplateResource(
 
     private static final String CUSTOM = "AWS::CloudFormation::CustomResource";
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1,255}");
-    private static final Pattern NESTED = Pattern.compile(
+    static final Pattern NESTED = Pattern.compile(
             "AWS::CloudFormation::Stack(Set)?|AWS::ServiceCatalog::CloudFormationProvisionedProduct|.*::MODULE");
 
     /** CloudFormation's own limit is 500. */
@@ -45,12 +45,7 @@ record TemplateResource(
 
     /** All resources by logical id, including those whose condition is false. CDK's usage report is no resource. */
     static Map<String, TemplateResource> allOf(Value template, Map<String, Value> parameters, TemplateFormat format) {
-        UnreadableTemplate.unless(
-                Nodes.get(template, "Transform").isEmpty()
-                        && Nodes.get(template, "Hooks").isEmpty()
-                        && Nodes.all(template).stream()
-                                .noneMatch(node -> Nodes.fields(node).containsKey("Fn::Transform")),
-                "uses a macro");
+        UnreadableTemplate.unless(!usesMacro(template), "uses a macro");
         Map<String, Value> written = Nodes.fields(Nodes.get(template, "Resources"));
         UnreadableTemplate.unless(Nodes.get(template, "Resources") instanceof Value.Fields, "has no Resources section");
         UnreadableTemplate.unless(written.size() <= MAX_RESOURCES, "has more than " + MAX_RESOURCES + " resources");
@@ -66,6 +61,13 @@ record TemplateResource(
             }
         });
         return resources;
+    }
+
+    static boolean usesMacro(Value template) {
+        return !Nodes.get(template, "Transform").isEmpty()
+                || !Nodes.get(template, "Hooks").isEmpty()
+                || Nodes.all(template).stream()
+                        .anyMatch(node -> Nodes.fields(node).containsKey("Fn::Transform"));
     }
 
     /** The resources of an unreadable template as they are written, since a macro usually keeps them. */

@@ -19,6 +19,7 @@ public sealed interface TemplateRole {
      *
      * @param planned the engine's action, with the whole template
      * @param deployed the resources of the deployed template, by address
+     * @param hasUnlisted whether it may have deployed further resources, as a macro or a nested stack does
      * @param expanded whether both templates could be read
      * @param changes how many actions are predicted
      * @param unpredictable why the update may delete data that no action shows; completes "the plan would"
@@ -27,6 +28,7 @@ public sealed interface TemplateRole {
     record Stack(
             PlannedAction planned,
             Map<String, TypeFacts> deployed,
+            boolean hasUnlisted,
             boolean expanded,
             int changes,
             Optional<String> unpredictable,
@@ -54,7 +56,12 @@ public sealed interface TemplateRole {
      * @param routine whether the type has routine edits, and this is one
      */
     record Member(PlannedAction stack, String type, String path, List<String> unchecked, boolean routine)
-            implements TemplateRole {}
+            implements TemplateRole {
+        /** Whether it deploys a further template. */
+        public boolean isNested() {
+            return TemplateResource.NESTED.matcher(type).matches();
+        }
+    }
 
     /**
      * The S3 object through which a stack gets its template.

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.template;
 
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
@@ -26,11 +27,13 @@ public final class TemplateSources {
     private static final Pattern S3_URL = Pattern.compile(
             "https://(?:([a-z0-9.-]{3,63})\\.)?s3(?:[.-][a-z]{2,4}(?:-[a-z]+){1,2}-\\d)?\\.amazonaws\\.com(?:\\.cn)?/([\\w./-]{1,1100})");
 
+    private final Plan plan;
     private final TemplateFormat format;
     private final List<PlannedAction> objects;
     private final Map<String, Optional<Value>> parsed = new HashMap<>();
 
     public TemplateSources(Plan plan, TemplateFormat format) {
+        this.plan = plan;
         this.format = format;
         objects = plan.actions().stream()
                 .filter(it -> it.managed() && isObject(it.type()))
@@ -52,8 +55,37 @@ public final class TemplateSources {
         return body.isEmpty() ? uploaded(stack, PlannedAction::before) : body;
     }
 
+    /** The new template; empty if its URL may serve another text when CloudFormation reads it. */
+    Value planned(PlannedAction stack) {
+        return Nodes.get(stack.after().bare(), URL).isEmpty()
+                        || objects.stream()
+                                .filter(object -> isTemplateOf(stack.after(), object.after()))
+                                .anyMatch(object -> isReadyFor(stack, object))
+                ? configured(stack.after())
+                : Value.nothing();
+    }
+
+    private boolean isReadyFor(PlannedAction stack, PlannedAction object) {
+        return (isTemplateOf(stack.after(), object.before()) || waitsFor(stack, object))
+                && objects.stream()
+                        .noneMatch(other -> mayOverwrite(
+                                other.before().bare(), object.after().bare()));
+    }
+
+    /** A reference makes the engine upload the object before it updates the stack. */
+    private boolean waitsFor(PlannedAction stack, PlannedAction object) {
+        return moduleInstance(stack).equals(moduleInstance(object))
+                && !plan.attributesOf(Address.configured(object.address()), stack, URL)
+                        .isEmpty();
+    }
+
+    private static List<String> moduleInstance(PlannedAction action) {
+        List<String> steps = Address.steps(action.address());
+        return steps.subList(0, Math.max(0, steps.size() - 2));
+    }
+
     /** The provider prefers the URL, and the plan then repeats the old body. */
-    Value planned(Value stack) {
+    private Value configured(Value stack) {
         return Nodes.get(stack.bare(), URL).isEmpty()
                 ? stack.at(BODY).getFirst()
                 : uploaded(stack, PlannedAction::after);
@@ -65,7 +97,7 @@ public final class TemplateSources {
 
     /** The deployed and the planned template, as far as they can be parsed. */
     List<Value> documents(PlannedAction stack) {
-        return Stream.of(deployed(stack.before()), planned(stack.after()))
+        return Stream.of(deployed(stack.before()), configured(stack.after()))
                 .flatMap(text -> parse(text).stream())
                 .toList();
     }
