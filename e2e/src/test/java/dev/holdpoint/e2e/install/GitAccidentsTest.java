@@ -71,7 +71,7 @@ class GitAccidentsTest extends OnEmptyCluster {
         assertThat(ada.attempt(found("`(holdpoint verify [^`]+)`", advice)).output())
                 .contains("BROKEN");
 
-        String steps = ada.type(found("`(holdpoint recover [^`]+)`", advice).replace("DIR", "~/holdpoint"));
+        String steps = ada.type(found("`(holdpoint recover [^`]+)`", advice));
         String sign = found("(holdpoint settings sign .*)", steps);
         ada.type(sign);
         ada.type(sign + " --key ~/ben");
@@ -154,7 +154,11 @@ class GitAccidentsTest extends OnEmptyCluster {
 
     private void approve(String pull, String plan) {
         String head = awaitPlan(pull, plan);
-        List.of("ben", "cleo").forEach(person -> gitea.user(person).review(path(pull), "APPROVED", head, ""));
+        ada.type(found("(holdpoint approve [^`\n]*)", awaitComment(pull, "holdpoint approve"))
+                + " --as ben --key ~/ben");
+        if (awaitComment(pull, plan).contains("2 people must approve")) {
+            gitea.user("cleo").review(path(pull), "APPROVED", head, "");
+        }
     }
 
     private void applied(String pull, String plan) {

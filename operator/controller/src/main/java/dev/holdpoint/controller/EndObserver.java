@@ -32,8 +32,11 @@ record EndObserver(
         boolean ended = context.hasEnded();
         // The attestor records an applied change when it has seen the merge: what the base becomes later undoes
         // nothing.
-        boolean mergeUnknown = context.predatesGap() && stage == FlowPhase.APPLIED && !context.change().getSpec().appliesInPart() && (status.outcome == null || status.outcome.merged == null);
-facts.merged = (ended && !mergeUnknown) || onBase(context, status);
+        boolean mergeUnknown = context.predatesGap()
+                && stage == FlowPhase.APPLIED
+                && !context.change().getSpec().appliesInPart()
+                && (status.outcome == null || status.outcome.merged == null);
+        facts.merged = (ended && !mergeUnknown) || onBase(context, status);
         // Until then D8 keeps the object, and its branch stays: unlocking the stack needs both.
         facts.recorded = ended && !new StateView(context.state()).waitsFor(context.change());
         Optional<Runs.Observation> job = status.approval == null
@@ -47,8 +50,8 @@ facts.merged = (ended && !mergeUnknown) || onBase(context, status);
                 && ChangeRefs.branches(context, parts.operator()).isEmpty()
                 && context.refs().below(context.tagPrefix()).isEmpty();
         // The branch may be the only copy of the applied edits.
-facts.cleaned |= mergeUnknown && !facts.merged;
-facts.split = splits.apply(context, Optional.empty());
+        facts.cleaned |= mergeUnknown && !facts.merged;
+        facts.split = splits.apply(context, Optional.empty());
         facts.group = new LazyFact<>(() -> ChangeGroup.flowOf(context, changes));
         return facts.withoutRound(context.change(), parts.successions());
     }

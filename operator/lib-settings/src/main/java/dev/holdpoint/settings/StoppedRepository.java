@@ -26,7 +26,7 @@ public final class StoppedRepository {
                 + newest.map(head -> "`holdpoint verify --head " + head.hex() + "` must pass there")
                         .orElse("take the one that fetched last")
                 + ". Push it back with `git push --force origin origin/holdpoint-ledger:refs/heads/holdpoint-ledger`."
-                + " If no clone is complete, run `holdpoint recover DIR --prepare --same-cluster`, where DIR is the installation's folder.";
+                + " If no clone is complete, an installer runs `holdpoint recover --prepare --same-cluster`.";
     }
 
     public static boolean isStopped(String message) {

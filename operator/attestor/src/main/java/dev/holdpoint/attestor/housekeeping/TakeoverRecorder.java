@@ -91,12 +91,14 @@ record TakeoverRecorder(KubernetesClient client, Ports ports) {
             LedgerHeads.states(lister, name)
                     .values()
                     .forEach(state -> requireNamed(state, repository.getSpec().recovery, gap, ledger, history));
-            ledger.append(
+            if (ledger.append(
                             history,
                             Stream.concat(facts.stream(), Stream.of(gap))
                                     .map(it -> Ledger.Draft.of(now, it))
                                     .toList())
-                    .orElseThrow(() -> new Unavailable("the ledger moved while the takeover was recorded"));
+                    .isEmpty()) {
+                throw new Unavailable("the ledger moved while the takeover was recorded");
+            }
             LOG.info("ledger={} {}", name, gap.words());
         } catch (Stalled | IllegalArgumentException e) {
             report(repository, Optional.of(Takeovers.NOT_RECORDED + e.getMessage()));

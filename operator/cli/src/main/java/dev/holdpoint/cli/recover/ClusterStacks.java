@@ -89,9 +89,7 @@ record ClusterStacks(KubernetesClient client, History history, Consumer<String> 
                 entry.mergeCommit = status.outcome == null ? null : status.outcome.merged;
                 return ", which applied " + change.getMetadata().getNamespace() + "/"
                         + change.getMetadata().getName() + " (commit " + entry.appliedCommit + ")"
-                        + (entry.mergeCommit == null
-                                ? " and is not merged"
-                                : "");
+                        + (entry.mergeCommit == null ? " and is not merged" : "");
             }
         }
         return ", and its last applied commit is unknown";

@@ -26,7 +26,7 @@ final class CopyChooser {
     private final CopyArchive ofLastKeys;
     private final CopyArchive ofAnyKey;
     private final CopyArchive byDigest;
-private final Cipher cipher;
+    private final Cipher cipher;
 
     /**
      * @param lastKeys the attestor keys of the cluster that was lost
@@ -37,7 +37,7 @@ private final Cipher cipher;
         this.ofLastKeys = new CopyArchive(store, lastKeys::contains);
         this.ofAnyKey = new CopyArchive(store, allKeys::contains);
         this.byDigest = new CopyArchive(store, any -> true);
-this.cipher = cipher;
+        this.cipher = cipher;
     }
 
     sealed interface Choice {
@@ -115,7 +115,8 @@ this.cipher = cipher;
 
     /** An intact copy of exactly this state. People signed its digest, so any key will do, also one that the ledger has lost. */
     Optional<Intact> exactly(StateIdentity state) {
-        return firstIntact(ofAnyKey.copiesOf(state), new ArrayList<>()).or(() -> firstIntact(byDigest.copiesOf(state), new ArrayList<>()));
+        return firstIntact(ofAnyKey.copiesOf(state), new ArrayList<>())
+                .or(() -> firstIntact(byDigest.copiesOf(state), new ArrayList<>()));
     }
 
     private static boolean fits(CopyManifest copy, StackInLedger ledger) {

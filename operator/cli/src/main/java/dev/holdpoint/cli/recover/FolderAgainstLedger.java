@@ -104,14 +104,19 @@ final class FolderAgainstLedger {
     }
 
     /** Whether the folder has a signed version of the repository that the ledger lacks, and that is no new takeover. */
-boolean hasLostRepository() {
-SettingsDocument last = before(repository).orElseThrow();
-Roster roster = texts.roster(folder.all(ApproverRoster.class).getFirst()).ok().orElse(recorded);
-return repository.getSpec().version > last.id().version() && CanonicalSettings.fields(repository).path("recovery").equals(CanonicalSettings.fields(texts.object(last)).path("recovery"))
-&& SignaturePolicy.settings(texts.document(repository), Optional.empty(), roster) instanceof Standing.InForce;
-}
+    boolean hasLostRepository() {
+        SettingsDocument last = before(repository).orElseThrow();
+        Roster roster =
+                texts.roster(folder.all(ApproverRoster.class).getFirst()).ok().orElse(recorded);
+        return repository.getSpec().version > last.id().version()
+                && CanonicalSettings.fields(repository)
+                        .path("recovery")
+                        .equals(CanonicalSettings.fields(texts.object(last)).path("recovery"))
+                && SignaturePolicy.settings(texts.document(repository), Optional.empty(), roster)
+                        instanceof Standing.InForce;
+    }
 
-private boolean isRepository(ChangeRepository other) {
+    private boolean isRepository(ChangeRepository other) {
         return other.getMetadata().getName().equals(repository.getMetadata().getName());
     }
 

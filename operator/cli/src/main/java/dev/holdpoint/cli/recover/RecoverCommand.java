@@ -6,6 +6,7 @@ import dev.holdpoint.aws.copies.BucketLogin;
 import dev.holdpoint.aws.copies.S3CopyStore;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.init.ReplacementSecrets;
 import dev.holdpoint.cli.install.FolderContents;
@@ -18,6 +19,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.copies.CopyStores;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -52,7 +54,10 @@ public final class RecoverCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "the folder that `holdpoint init` wrote")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "DIR",
+            description = "the folder that `holdpoint init` wrote (default: the only one that you have installed from)")
     private Path root;
 
     @Option(
@@ -152,6 +157,7 @@ public final class RecoverCommand implements Callable<Integer> {
     public Integer call() {
         return UserError.reported(spec, () -> {
             SettingsInput input = new SettingsInput(spec);
+            root = root == null ? onlyKnownFolder() : root;
             FolderContents folder = new FolderContents(new InstallFolder(root), input);
             checkFlags(folder);
             String key = sameCluster ? "" : input.text(stateKey).replace("\r\n", "\n");
@@ -180,6 +186,18 @@ public final class RecoverCommand implements Callable<Integer> {
             }
             return Exit.DONE;
         });
+    }
+
+    private Path onlyKnownFolder() {
+        String remedy = "name the folder that `holdpoint init` wrote as the last argument";
+        try {
+            List<Path> known = new KnownFolders(environment).all();
+            require(known.size() == 1, remedy);
+            return known.getFirst();
+        } catch (IOException e) {
+            throw new UserError(
+                    Exit.BAD_INPUT, "cannot read the list of your folders (" + e.getMessage() + "); " + remedy);
+        }
     }
 
     private void checkFlags(FolderContents folder) {

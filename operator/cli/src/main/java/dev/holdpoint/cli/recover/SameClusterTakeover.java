@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.recover;
 
-import java.util.ArrayList;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
@@ -28,11 +27,11 @@ import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.StoppedRepository;
 import dev.holdpoint.settings.Takeovers;
-import dev.holdpoint.settings.audit.LedgerProof;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -80,24 +79,31 @@ final class SameClusterTakeover {
                     Exit.REFUSED,
                     "no repository of this cluster is stopped, so there is nothing to take over; see `holdpoint doctor`");
         }
-        SettingsTree tree = new SettingsTree(input, folder.settings(), SettingsFolder.files(input, folder.settings()), cluster.people());
-List<HasMetadata> signed = new ArrayList<>();
-List<RecoverySpec> drafts = new ArrayList<>();
-for (ChangeRepository repository : stopped) {
-History history = source.ledger(repository).history();
-SettingsSet recorded = SettingsSet.of(history);
-List<HasMetadata> lost = new GapDraft(history, repository).lost(cluster.all(HasMetadata.class));
-List<HasMetadata> needed = Stream.concat(Stream.of(cluster.people(), repository), lost.stream()).toList();
-needed.forEach(it -> requireSigned(it, recorded, tree));
-drafts.add(draft(repository, history, lost));
-lost.forEach(it -> say.accept("  " + texts.document(it).id() + " is recorded again" + (standing(it, recorded) instanceof Standing.NotInForce(var reasons) ? " once it is signed again: " + String.join("; ", reasons) : "")));
-cluster.all(HasMetadata.class).stream().filter(it -> (needed.contains(it) || recorded.has(it)) && !signed.contains(it)).forEach(signed::add);
-}
-say.accept(GapDraft.EFFECTS);
+        SettingsTree tree = new SettingsTree(
+                input, folder.settings(), SettingsFolder.files(input, folder.settings()), cluster.people());
+        List<HasMetadata> signed = new ArrayList<>();
+        List<RecoverySpec> drafts = new ArrayList<>();
+        for (ChangeRepository repository : stopped) {
+            History history = source.ledger(repository).history();
+            SettingsSet recorded = SettingsSet.of(history);
+            List<HasMetadata> lost = new GapDraft(history, repository).lost(cluster.all(HasMetadata.class));
+            List<HasMetadata> needed = Stream.concat(Stream.of(cluster.people(), repository), lost.stream())
+                    .toList();
+            needed.forEach(it -> requireSigned(it, recorded, tree));
+            drafts.add(draft(repository, history, lost));
+            lost.forEach(it -> say.accept("  " + texts.document(it).id() + " is recorded again"
+                    + (standing(it, recorded) instanceof Standing.NotInForce(var reasons)
+                            ? " once it is signed again: " + String.join("; ", reasons)
+                            : "")));
+            cluster.all(HasMetadata.class).stream()
+                    .filter(it -> (needed.contains(it) || recorded.has(it)) && !signed.contains(it))
+                    .forEach(signed::add);
+        }
+        say.accept(GapDraft.EFFECTS);
         if (dryRun) {
             say.accept("Nothing was written, because this is a dry run.");
             return;
-}
+        }
         requireNoEdits(tree, signed);
         tree.catchUp(signed)
                 .forEach(it ->
@@ -114,13 +120,25 @@ say.accept(GapDraft.EFFECTS);
     }
 
     /** The signers sign the whole folder, so it gets nothing that only the installer or the attestor has written. */
-private void requireSigned(HasMetadata object, SettingsSet recorded, SettingsTree tree) {
-boolean underFormerRoster = ((CustomResource<?, ?>) object).getStatus() instanceof SettingsStatus status && Objects.equals(status.inForce, SettingsSet.version(object))
-&& SignaturePolicy.settings(texts.document(object), Optional.empty(), recorded.roster()) instanceof Standing.InForce;
-if (!underFormerRoster && !recorded.has(object) && standing(object, recorded) instanceof Standing.NotInForce && tree.find(object).filter(own -> SettingsSet.same(own.object(), object)).isEmpty()) {
-throw new UserError(Exit.REFUSED, "the signatures of the cluster's " + texts.document(object).id() + " cannot be verified with what is left of the ledger. Read it with `kubectl get " + SettingsSet.key(object) + " -o yaml`. If your signers wrote it, copy its spec into the folder, and run this again.");
-}
-}
+    private void requireSigned(HasMetadata object, SettingsSet recorded, SettingsTree tree) {
+        boolean underFormerRoster = ((CustomResource<?, ?>) object).getStatus() instanceof SettingsStatus status
+                && Objects.equals(status.inForce, SettingsSet.version(object))
+                && SignaturePolicy.settings(texts.document(object), Optional.empty(), recorded.roster())
+                        instanceof Standing.InForce;
+        if (!underFormerRoster
+                && !recorded.has(object)
+                && standing(object, recorded) instanceof Standing.NotInForce
+                && tree.find(object)
+                        .filter(own -> SettingsSet.same(own.object(), object))
+                        .isEmpty()) {
+            throw new UserError(
+                    Exit.REFUSED,
+                    "the signatures of the cluster's " + texts.document(object).id()
+                            + " cannot be verified with what is left of the ledger. Read it with `kubectl get "
+                            + SettingsSet.key(object)
+                            + " -o yaml`. If your signers wrote it, copy its spec into the folder, and run this again.");
+        }
+    }
 
     /** An edit would replace the lost version before the ledger has it. */
     private static void requireNoEdits(SettingsTree tree, List<HasMetadata> signed) {
@@ -166,14 +184,17 @@ throw new UserError(Exit.REFUSED, "the signatures of the cluster's " + texts.doc
         RecoverySpec recovery = new RecoverySpec();
         recovery.stacks = new ClusterStacks(client, history, say).entries(states);
         new GapDraft(history, repository).addTo(recovery, abandoned, lost);
-return recovery;
+        return recovery;
     }
 
     /** As the attestor judges a lost version: the roster under the ledger's last one, and all else under the cluster's. */
-private Standing standing(HasMetadata lost, SettingsSet recorded) {
-SettingsDocument document = texts.document(lost);
-return lost instanceof ApproverRoster ? SignaturePolicy.nextRoster(document, cluster.roster(), texts.document(recorded.people()), recorded.roster()) : SignaturePolicy.settings(document, Optional.empty(), cluster.roster());
-}
+    private Standing standing(HasMetadata lost, SettingsSet recorded) {
+        SettingsDocument document = texts.document(lost);
+        return lost instanceof ApproverRoster
+                ? SignaturePolicy.nextRoster(
+                        document, cluster.roster(), texts.document(recorded.people()), recorded.roster())
+                : SignaturePolicy.settings(document, Optional.empty(), cluster.roster());
+    }
 
     private void write(SettingsTree tree, ChangeRepository installed, RecoverySpec recovery) {
         ChangeRepository next = client.getKubernetesSerialization().clone(installed);

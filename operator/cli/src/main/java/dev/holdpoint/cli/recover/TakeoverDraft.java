@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.recover;
 
-import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.api.RecoverySpec;
@@ -72,12 +71,12 @@ final class TakeoverDraft {
                     Exit.BAD_INPUT, "the ledger's ChangeRepository has no takeover to amend; leave out --amend");
         }
         boolean lostRepository = settings.hasLostRepository();
-List<RepositorySpec> lostCluster = ofLostCluster();
-if (lostRepository) {
-// It may name the key that signed the newest copies.
-lostCluster.add(repository.getSpec());
-}
-CopyChooser copies = source.copies(repository, lostCluster, versions);
+        List<RepositorySpec> lostCluster = ofLostCluster();
+        if (lostRepository) {
+            // It may name the key that signed the newest copies.
+            lostCluster.add(repository.getSpec());
+        }
+        CopyChooser copies = source.copies(repository, lostCluster, versions);
         Map<String, StackInLedger> known = StackInLedger.all(ledger.history());
         recovery.stacks = new ArrayList<>();
         for (String stack : settings.stacks()) {
@@ -88,10 +87,16 @@ CopyChooser copies = source.copies(repository, lostCluster, versions);
         }
         GapDraft gap = new GapDraft(ledger.history(), repository);
         List<HasMetadata> lost = gap.lost(folder.all(HasMetadata.class));
-        if (!isAmendment() && (shortened || lostRepository || Takeovers.isPending(repository.getSpec(), ledger.history().gaps()) || !lost.isEmpty())) {
+        if (!isAmendment()
+                && (shortened
+                        || lostRepository
+                        || Takeovers.isPending(
+                                repository.getSpec(), ledger.history().gaps())
+                        || !lost.isEmpty())) {
             settings.requireNoneNewer(source.mergedSettings(repository.getSpec()));
             gap.addTo(recovery, List.of(), lost);
-            say.accept("The ledger is behind the copies or the folder. " + GapDraft.EFFECTS + " Afterwards, run `holdpoint resume`.");
+            say.accept("The ledger is behind the copies or the folder. " + GapDraft.EFFECTS
+                    + " Afterwards, run `holdpoint resume`.");
         }
     }
 
@@ -118,11 +123,12 @@ CopyChooser copies = source.copies(repository, lostCluster, versions);
         entry.name = stack;
         entry.order = ledger.started();
         CopyChooser.Choice choice = atLeastAsPrepared(stack, copies.choose(stack, ledger));
-if (choice instanceof CopyChooser.Choice.Found(var state, var doubt) && state.filter(it -> it.serial > ledger.serial()).isPresent()) {
-shortened = true;
-entry.accepted = doubt.orElse(null);
-}
-if (decisions.skip().contains(stack)) {
+        if (choice instanceof CopyChooser.Choice.Found(var state, var doubt)
+                && state.filter(it -> it.serial > ledger.serial()).isPresent()) {
+            shortened = true;
+            entry.accepted = doubt.orElse(null);
+        }
+        if (decisions.skip().contains(stack)) {
             entry.skipped = true;
             say.accept("  " + stack + ": skipped");
             return known.map(any -> entry);
@@ -135,7 +141,7 @@ if (decisions.skip().contains(stack)) {
             case CopyChooser.Choice.Found(var state, var doubt) -> {
                 entry.state = state.orElse(null);
                 entry.accepted = doubt.orElse(null);
-                
+
                 String found = "  " + stack + ": "
                         + state.map(it -> "serial " + it.serial + ", digest " + it.digest)
                                 .orElse("no state");
@@ -151,14 +157,20 @@ if (decisions.skip().contains(stack)) {
     }
 
     /** An earlier run has replaced the folder's attestor key, under which it may have found a newer copy. */
-private CopyChooser.Choice atLeastAsPrepared(String stack, CopyChooser.Choice choice) {
-long serial = choice instanceof CopyChooser.Choice.Found found ? found.state().map(it -> it.serial).orElse(-1L) : Long.MAX_VALUE;
-return Optional.ofNullable(repository.getSpec().recovery).filter(it -> it.gap != null && repository.getSpec().version > versions.getLast().version)
-.flatMap(it -> it.stack(stack)).filter(it -> it.accepted != null && it.state != null && it.state.serial > serial)
-.<CopyChooser.Choice>map(it -> new CopyChooser.Choice.Found(Optional.of(it.state), Optional.of(it.accepted))).orElse(choice);
-}
+    private CopyChooser.Choice atLeastAsPrepared(String stack, CopyChooser.Choice choice) {
+        long serial = choice instanceof CopyChooser.Choice.Found found
+                ? found.state().map(it -> it.serial).orElse(-1L)
+                : Long.MAX_VALUE;
+        return Optional.ofNullable(repository.getSpec().recovery)
+                .filter(it -> it.gap != null && repository.getSpec().version > versions.getLast().version)
+                .flatMap(it -> it.stack(stack))
+                .filter(it -> it.accepted != null && it.state != null && it.state.serial > serial)
+                .<CopyChooser.Choice>map(
+                        it -> new CopyChooser.Choice.Found(Optional.of(it.state), Optional.of(it.accepted)))
+                .orElse(choice);
+    }
 
-/** The number of stacks that are refused or unconfirmed. */
+    /** The number of stacks that are refused or unconfirmed. */
     int undecided() {
         return undecided;
     }

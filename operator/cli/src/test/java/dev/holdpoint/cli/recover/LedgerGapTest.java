@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.recover;
 
-import dev.holdpoint.api.InfrastructureChange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
@@ -340,8 +340,8 @@ class LedgerGapTest {
         takeOver();
         world.now = LATER.plus(Duration.ofDays(2));
         append(ShopWorld.withdrawn("later"));
-        ledger.checkpoint(world.now, new CheckpointNeeds(world.now, Set.of(), Set.of(), Set.of(), Set.of()))
-                .orElseThrow();
+        assertThat(ledger.checkpoint(world.now, new CheckpointNeeds(world.now, Set.of(), Set.of(), Set.of(), Set.of())))
+                .isPresent();
 
         for (History history : List.of(history(), ledger.afresh().read(Optional.empty()))) {
             Interventions interventions = new Interventions(history);
@@ -406,26 +406,26 @@ class LedgerGapTest {
                 .hasMessageContaining("must be recorded first");
     }
 
-@Test
-void the_folder_gets_no_settings_that_only_a_status_calls_signed() {
-restore();
-apply(withoutBensKey(2), "mallory");
-ApproverRoster planted = world.ports().settings().rosters().getFirst();
-planted.getStatus().inForce = 2L;
-world.kube.client().resource(planted).updateStatus();
-assertThatThrownBy(this::prepare).hasMessageContaining("cannot be verified");
-}
+    @Test
+    void the_folder_gets_no_settings_that_only_a_status_calls_signed() {
+        restore();
+        apply(withoutBensKey(2), "mallory");
+        ApproverRoster planted = world.ports().settings().rosters().getFirst();
+        planted.getStatus().inForce = 2L;
+        world.kube.client().resource(planted).updateStatus();
+        assertThatThrownBy(this::prepare).hasMessageContaining("cannot be verified");
+    }
 
-@Test
-void an_applied_change_that_is_not_merged_says_so_and_keeps_its_branch() throws Exception {
-ShopAtWork work = new ShopAtWork(world);
-work.approve();
-InfrastructureChange change = work.change();
-change.getStatus().phase = Phase.Applied;
-world.kube.client().resource(change).updateStatus();
-takeOver();
-work.control();
-assertThat(work.change().getStatus().message).contains("not merged");
-assertThat(world.git.atServer("branch")).contains("more-memory");
-}
+    @Test
+    void an_applied_change_that_is_not_merged_says_so_and_keeps_its_branch() throws Exception {
+        ShopAtWork work = new ShopAtWork(world);
+        work.approve();
+        InfrastructureChange change = work.change();
+        change.getStatus().phase = Phase.Applied;
+        world.kube.client().resource(change).updateStatus();
+        takeOver();
+        work.control();
+        assertThat(work.change().getStatus().message).contains("not merged");
+        assertThat(world.git.atServer("branch")).contains("more-memory");
+    }
 }

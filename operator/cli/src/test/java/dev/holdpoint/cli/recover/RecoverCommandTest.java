@@ -322,7 +322,9 @@ class RecoverCommandTest {
         assertThat(run.output()).contains("UNCONFIRMED: order 4 (agents/more-memory");
         assertThat(prepare("--accept", Shop.STACK).exit()).isZero();
         assertThat(entry().accepted).contains("has no end in the ledger");
-assertThat(prepared().getSpec().recovery.gap).as("later orders may be lost too").isNotNull();
+        assertThat(prepared().getSpec().recovery.gap)
+                .as("later orders may be lost too")
+                .isNotNull();
     }
 
     @Test
@@ -387,13 +389,13 @@ assertThat(prepared().getSpec().recovery.gap).as("later orders may be lost too")
         }
     }
 
-@Test
-void the_copies_of_an_attestor_key_that_the_ledger_has_lost_count() throws Exception {
-endsAt(7);
-copy("one", 7, "attestor");
-copy("one", 9, "ben");
-Files.writeString(file("ChangeRepository"), yaml.asYaml(shop.signed(shop.repository(2, "ben"), "ada", "ben")));
-assertThat(prepare("--accept", Shop.STACK).output()).contains("serial 9", "pauses applies");
-assertThat(prepare("--accept", Shop.STACK).output()).contains("is prepared already");
-}
+    @Test
+    void the_copies_of_an_attestor_key_that_the_ledger_has_lost_count() throws Exception {
+        endsAt(7);
+        copy("one", 7, "attestor");
+        copy("one", 9, "ben");
+        Files.writeString(file("ChangeRepository"), yaml.asYaml(shop.signed(shop.repository(2, "ben"), "ada", "ben")));
+        assertThat(prepare("--accept", Shop.STACK).output()).contains("serial 9", "pauses applies");
+        assertThat(prepare("--accept", Shop.STACK).output()).contains("is prepared already");
+    }
 }

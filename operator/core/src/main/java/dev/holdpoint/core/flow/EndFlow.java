@@ -14,9 +14,12 @@ final class EndFlow {
             return new FlowDecision<>(new Step.Wait(), "applied, and cannot be merged: " + not.why(), Actor.PLATFORM);
         }
         if (!seen.merged() && seen.predatesGap()) {
-return new FlowDecision<>(new Step.Wait(), "applied, but not merged, because the ledger lost entries; propose its edits again", Actor.REQUESTER);
-}
-if (!seen.merged()) {
+            return new FlowDecision<>(
+                    new Step.Wait(),
+                    "applied, but not merged, because the ledger lost entries; propose its edits again",
+                    Actor.REQUESTER);
+        }
+        if (!seen.merged()) {
             return seen.group()
                     .get()
                     .beforeMerge(now)

@@ -1,7 +1,5 @@
 package dev.holdpoint.git.ledger;
 
-import dev.holdpoint.settings.RosterHistory;
-import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Entry;
@@ -9,11 +7,11 @@ import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.Proven;
-import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.SignedEntry;
 import dev.holdpoint.ports.LedgerStopped;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.settings.RosterHistory;
 import dev.holdpoint.settings.audit.LedgerProof;
 import dev.holdpoint.settings.audit.RecordedSettings;
 import java.util.List;

@@ -105,8 +105,8 @@ public final class LedgerHeads {
         try {
             return ledger.read(Optional.of(head));
         } catch (LedgerStopped e) {
-            throw new LedgerStopped("the ledger must have all that the stack " + stack
-                    + " has seen of it, also when the repository has moved: " + e.fault());
+            throw new LedgerStopped(
+                    e.fault() + " (the stack " + stack + " has seen it, here or in its former repository)");
         }
     }
 }
