@@ -13,7 +13,7 @@ public final class LedgerStopped extends Stalled {
     public LedgerStopped(String fault) {
         super(
                 fault
-                        + ". Nothing is approved or applied until an administrator restores the branch holdpoint-ledger; `holdpoint doctor` says how.");
+                        + ". Nothing is approved or applied until an administrator has restored it; `holdpoint doctor` says how.");
         this.fault = fault;
     }
 
