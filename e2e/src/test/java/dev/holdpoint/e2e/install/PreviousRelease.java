@@ -13,12 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The previous release, built once from its commit into the cache.
+ * An earlier release, built once from its commit into the cache.
  *
  * @param root its source tree
  */
 public record PreviousRelease(Path root) {
-    public static final String COMMIT = "f4f5efe1dcc19fb515f152283f1f41468f131469";
+    public static final String LATEST = "449d2376609807b3f45d527786e9540471990d01";
+    public static final String FIRST = "f4f5efe1dcc19fb515f152283f1f41468f131469";
 
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -38,23 +39,24 @@ public record PreviousRelease(Path root) {
             """;
 
     /** A shallow clone lacks the commit. */
-    public static boolean isIn(Path clone) {
-        return Command.of("git", "cat-file", "-e", COMMIT).in(clone).attempt().ok();
+    public static boolean isIn(Path clone, String commit) {
+        return Command.of("git", "cat-file", "-e", commit).in(clone).attempt().ok();
     }
 
-    public static PreviousRelease build(Path clone, Cache cache, Progress progress) {
-        Path root = cache.folder("releases").resolve(COMMIT);
+    public static PreviousRelease build(Path clone, String commit, Cache cache, Progress progress) {
+        Path root = cache.folder("releases").resolve(commit);
         Path complete = root.resolve(".complete");
         if (!Files.exists(complete)) {
             FileTree.delete(root);
-            progress.step("building the previous release", () -> compile(clone, cache.folder("releases", COMMIT)));
+            progress.step(
+                    "building the previous release", () -> compile(clone, commit, cache.folder("releases", commit)));
             TextFile.write(complete, "");
         }
         return new PreviousRelease(root);
     }
 
-    private static void compile(Path clone, Path root) {
-        Command.of("git", "archive", "--output", root.resolve("source.tar").toString(), COMMIT)
+    private static void compile(Path clone, String commit, Path root) {
+        Command.of("git", "archive", "--output", root.resolve("source.tar").toString(), commit)
                 .in(clone)
                 .run();
         Command.of("tar", "-xf", "source.tar").in(root).run();
@@ -83,6 +85,12 @@ public record PreviousRelease(Path root) {
                 JAVA, "-XX:TieredStopAtLevel=1", "-jar", Images.jar(root).toString()));
         line.addAll(List.of(words));
         return Command.of(line).run();
+    }
+
+    /** A shell script that starts that release's CLI, with its own chart. */
+    String launcher() {
+        return "#!/bin/sh\nexec '%s' -XX:TieredStopAtLevel=1 '-Dholdpoint.home=%s' -jar '%s' \"$@\"\n"
+                .formatted(JAVA, root, Images.jar(root));
     }
 
     String read(String file) {

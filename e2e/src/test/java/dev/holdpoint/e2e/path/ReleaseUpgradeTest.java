@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The previous release, with its own image, chart and CLI, applies a change and is then upgraded with Helm. */
+/** The first release, with its own image, chart and CLI, applies a change and is then upgraded with Helm. */
 final class ReleaseUpgradeTest {
     private static final String OPEN = "open-during-upgrade";
     private static final String NEXT = "after-upgrade";
@@ -31,9 +31,12 @@ final class ReleaseUpgradeTest {
     void installPrevious() {
         InstalledCluster.trouble().ifPresent(why -> assumeTrue(false, why));
         Path root = Path.of(System.getProperty("holdpoint.root", ".")).toAbsolutePath();
-        assumeTrue(PreviousRelease.isIn(root), "this clone lacks the commit " + PreviousRelease.COMMIT);
+        assumeTrue(
+                PreviousRelease.isIn(root, PreviousRelease.FIRST),
+                "this clone lacks the commit " + PreviousRelease.FIRST);
         Cache cache = Cache.ofThisMachine();
-        PreviousRelease previous = PreviousRelease.build(root, cache, new Progress(System.err, cache));
+        PreviousRelease previous =
+                PreviousRelease.build(root, PreviousRelease.FIRST, cache, new Progress(System.err, cache));
         site = UpgradeCluster.start();
         installation = new UpgradedInstallation(site, previous);
         installation.installPrevious();

@@ -2,9 +2,7 @@ package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.StackState;
-import dev.holdpoint.kubernetes.KubeFailure;
-import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.kubernetes.storage.StateClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
@@ -55,17 +53,12 @@ record PendingRecovery(FolderSettings settings) {
             waiting.retainAll(settings.all(InfrastructureStack.class).stream()
                     .map(stack -> stack.getMetadata().getName())
                     .collect(Collectors.toSet()));
-            KubeFailure.of(
-                            "list the StackStates",
-                            () -> client.resources(StackState.class)
-                                    .inNamespace(Namespaces.STATE)
-                                    .list()
-                                    .getItems())
-                    .stream()
-                    .filter(state -> state.getStatus() == null
-                            || state.getStatus().recovery == null
-                            || state.getStatus().current != null)
-                    .forEach(state -> waiting.remove(state.getMetadata().getName()));
+            new StateClient(client)
+                    .stackStates().stream()
+                            .filter(state -> state.getStatus() == null
+                                    || state.getStatus().recovery == null
+                                    || state.getStatus().current != null)
+                            .forEach(state -> waiting.remove(state.getMetadata().getName()));
         }
         return waiting;
     }

@@ -1,11 +1,11 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.StackState;
 import dev.holdpoint.cli.doctor.SettingsProblem;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.settings.SettingsReferences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -92,15 +92,10 @@ final class Readiness {
     }
 
     private Optional<Obstacle> states(FolderSettings settings) {
-        Set<String> states = KubeFailure.of(
-                        "list the StackStates",
-                        () -> client.resources(StackState.class)
-                                .inNamespace(Namespaces.STATE)
-                                .list()
-                                .getItems())
-                .stream()
-                .map(state -> state.getMetadata().getName())
-                .collect(Collectors.toSet());
+        Set<String> states = new StateClient(client)
+                .stackStates().stream()
+                        .map(state -> state.getMetadata().getName())
+                        .collect(Collectors.toSet());
         return settings.all(InfrastructureStack.class).stream()
                 .map(stack -> stack.getMetadata().getName())
                 .filter(stack -> !states.contains(stack))

@@ -23,7 +23,7 @@ import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.kubernetes.KubeFailure;
-import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.StoppedRepository;
 import dev.holdpoint.settings.Takeovers;
@@ -161,18 +161,14 @@ final class SameClusterTakeover {
                 .ifPresent(why -> {
                     throw new UserError(Exit.REFUSED, why);
                 });
-        List<StackState> states = KubeFailure.of(
-                        "list the StackStates",
-                        () -> client.resources(StackState.class)
-                                .inNamespace(Namespaces.STATE)
-                                .list()
-                                .getItems())
-                .stream()
-                .filter(it -> it.getStatus() != null
-                        && cluster.find(InfrastructureStack.class, it.getSpec().stack)
-                                .filter(stack -> stack.getSpec().repository.equals(name))
-                                .isPresent())
-                .toList();
+        List<StackState> states = new StateClient(client)
+                .stackStates().stream()
+                        .filter(it -> it.getStatus() != null
+                                && cluster.find(InfrastructureStack.class, it.getSpec().stack)
+                                        .filter(stack ->
+                                                stack.getSpec().repository.equals(name))
+                                        .isPresent())
+                        .toList();
         Set<String> listed = new HashSet<>();
         List<LedgerHead> abandoned = states.stream()
                 .flatMap(it -> Stream.ofNullable(it.getStatus().ledger))

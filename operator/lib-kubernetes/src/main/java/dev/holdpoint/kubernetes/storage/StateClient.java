@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -134,5 +135,15 @@ public final class StateClient implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+    }
+
+    /** The StackStates of all stacks. */
+    public List<StackState> stackStates() {
+        return KubeFailure.of(
+                "list the StackStates",
+                () -> client.resources(StackState.class)
+                        .inNamespace(Namespaces.STATE)
+                        .list()
+                        .getItems());
     }
 }

@@ -1,0 +1,68 @@
+package dev.holdpoint.e2e.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.GoTool;
+import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.image.Images;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** The latest release is installed with its own `init` and `install`, and is upgraded while a pull request waits for approval. */
+class FolderUpgradeTest extends OnEmptyCluster {
+    @Test
+    void a_change_that_is_open_during_the_upgrade_is_applied() throws IOException {
+        Cache cache = Cache.ofThisMachine();
+        Progress progress = new Progress(System.err, cache);
+        PreviousRelease previous = PreviousRelease.build(ROOT, PreviousRelease.LATEST, cache, progress);
+        onEmptyCluster("resource \"terraform_data\" \"api\" {\n  input = \"v1\"\n}\n", cluster -> {
+            String oldImage = cluster.importImage(previous.image(), Images.HOLDPOINT);
+            ada.link(new GoTools(ROOT, cache, progress).binary(GoTool.HELM));
+            Files.writeString(ada.home().resolve("old"), previous.launcher());
+            ada.type("ssh-keygen -q -t ed25519 -N '' -f ~/ben");
+            ada.type(
+                    "sh ~/old init ~/holdpoint --me ada --approver ada --approver ben=$HOME/ben.pub --approver cleo --image "
+                            + oldImage + " --token-file ~/bot-token --reader-token-file ~/read-token"
+                            + initFlags(cluster));
+            ada.type("sh ~/old settings sign -f ~/holdpoint --key ~/ben");
+            ada.type("sh ~/old install ~/holdpoint");
+            ada.type("sh ~/old agent kubeconfig agent --out ~/agent.kubeconfig");
+            applied(propose("v1", "v2"), "1 to add");
+            String open = propose("v2", "v3");
+            awaitPlan(open, "1 to change");
+
+            Path values = ada.home().resolve("holdpoint/values.yaml");
+            Files.writeString(
+                    values,
+                    Files.readString(values).replace(oldImage, image) + "formerImages: [\"" + oldImage + "\"]\n");
+            assertThat(ada.type("holdpoint install ~/holdpoint")).contains("0 settings applied", "Holdpoint is ready");
+            assertThat(admin.run(
+                            "get", "deployments", "-n", "holdpoint-system", "-o", "jsonpath={..containers[*].image}"))
+                    .contains(image)
+                    .doesNotContain(oldImage);
+
+            awaitComment(open, "Waiting for approval", "round 2");
+            applied(open, "1 to change");
+            awaitComment(open, "**Applied**", "state serial 1");
+            String root = found("rosterPin: \"?([0-9a-f]{64})", Files.readString(values));
+            assertThat(ada.type("git fetch -q && holdpoint verify --root " + root))
+                    .contains("SOUND", "order 2 of live-dev");
+            assertThat(ada.type("holdpoint doctor")).contains("Nothing is broken");
+        });
+    }
+
+    private String propose(String from, String to) throws IOException {
+        ada.type("git checkout -q . && git pull -q");
+        edit("live/dev/main.tf", from, to);
+        return pullRequest(ada.type("sh ~/old propose --kubeconfig ~/agent.kubeconfig --title " + to));
+    }
+
+    private void applied(String pull, String plan) {
+        gitea.user("ben").review(path(pull), "APPROVED", awaitPlan(pull, plan), "");
+        awaitMerge(pull);
+    }
+}
