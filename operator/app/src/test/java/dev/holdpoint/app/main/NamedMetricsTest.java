@@ -3,6 +3,7 @@ package dev.holdpoint.app.main;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.admission.policy.RuleTrouble;
+import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
@@ -84,6 +85,9 @@ class NamedMetricsTest {
         state.getStatus().unmerged = 1L;
         metrics.inventory(List::of, () -> List.of(state));
         metrics.drift(() -> List.of(DriftMetricsTest.drifted("shop", Instant.EPOCH)));
+        ChangeRepository repository = new ChangeRepository();
+        repository.getMetadata().setName("infra");
+        metrics.repositories(() -> List.of(repository));
         metrics.sdk().finishedReconciliation(state, Map.of());
         Telemetry.get().stateCopies(List.of(new CopyHealth("shop", true, true)));
 

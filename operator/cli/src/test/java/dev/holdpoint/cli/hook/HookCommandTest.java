@@ -240,7 +240,7 @@ class HookCommandTest {
 
         assertThat(passing)
                 .containsExactlyInAnyOrder(
-                        ("adopt,agent setup,notifications test,doctor,propose,ready,resources,status,wait,list,cancel,output,show,why,console,"
+                        ("adopt,cdk export,agent setup,notifications test,doctor,propose,ready,resources,status,wait,list,cancel,output,show,why,console,"
                                         + "roster add,roster remove,stack add,stack move,stack retire,settings pull,settings verify,settings release,state list,state show,state diff,state unlock,policies,check,review,scan,verify,report,"
                                         + "vote verify,mcp,hook,completion,version")
                                 .split(","));
