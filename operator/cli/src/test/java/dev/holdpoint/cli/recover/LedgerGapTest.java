@@ -236,7 +236,8 @@ class LedgerGapTest {
         takeOver();
         work.vote("ada", 1, "approve");
         work.attest();
-        work.control();
+        // The first controller caches the settings for a moment.
+        new ShopAtWork(world).control();
 
         assertThat(work.change().getStatus().phase).isEqualTo(Phase.Expired);
         assertThat(work.change().getStatus().message).contains("the ledger lost entries");
@@ -424,7 +425,8 @@ class LedgerGapTest {
         change.getStatus().phase = Phase.Applied;
         world.kube.client().resource(change).updateStatus();
         takeOver();
-        work.control();
+        // The first controller caches the settings for a moment.
+        new ShopAtWork(world).control();
         assertThat(work.change().getStatus().message).contains("not merged");
         assertThat(world.git.atServer("branch")).contains("more-memory");
     }
