@@ -105,7 +105,7 @@ class RecoveryOnClusterTest {
             String pin = found(
                     "rosterPin: \"?([0-9a-f]{64})", Files.readString(ada.home().resolve("holdpoint/values.yaml")));
             String output = type("ROSTER_PIN=" + pin + "\n"
-                    + DocPage.of(ROOT, "docs/operate/disaster-recovery.md").block("--prepare"));
+                    + DocPage.of(ROOT, "docs/operate/disaster-recovery.md").block("states.key --prepare"));
 
             assertThat(output).contains("recovered serial", "takeover", "SOUND");
             assertThat(digest(cluster)).isEqualTo(digest);
