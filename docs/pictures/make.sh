@@ -16,6 +16,6 @@ picture() { # PLAN NAME HEIGHT
   node "$here/page.mjs" "$2"
   chromium "${flags[@]}" --window-size="964,$3" --screenshot="$here/$2.png" "file://$work/$2.html"
 }
-picture 17-delete-db-block refused 880
+picture 17-delete-db-block refused 916
 picture 13-sg-open-world exposed 740
 picture 08-deletion-protection-off unprotected 532
