@@ -21,6 +21,11 @@ record ReleasedData(String commit, String root, String head, int entries) {
                         "449d2376",
                         "816144ae64444135bc9b4a1d25d454552da77209c9251a1bc39a563ee1032be8",
                         "b7c73f94817465c55ae4094f7b7e51962cd52deaaa063c71ec2b8d339576c5fa",
+                        26),
+                new ReleasedData(
+                        "ec0017f2",
+                        "a06696bab4b3afa1d5e4cd7eb55dc3447cff45150f1c9dc66d8e986b7a99a4e4",
+                        "4e803583abb443fcdeb370ed3f92d02d900eee4034848e84df78fae523044dd3",
                         26));
     }
 
