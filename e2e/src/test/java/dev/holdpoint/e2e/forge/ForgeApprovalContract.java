@@ -89,6 +89,28 @@ abstract class ForgeApprovalContract extends OnForge {
     }
 
     @Test
+    void an_approval_stays_in_the_status_when_the_attestor_is_the_first_to_see_a_newer_state() throws IOException {
+        shop(settings -> {
+                    if (settings instanceof ChangePolicy policy) {
+                        TierRule two = new TierRule();
+                        two.tier = TierName.Normal;
+                        two.approvals = 2;
+                        policy.getSpec().tiers = List.of(two);
+                    }
+                })
+                .published();
+        shop.approve("carl");
+        shop.roles.attest();
+        assertThat(shop.status().approvals).isEqualTo("1/2");
+
+        shop.world.stored("{\"version\": 4, \"serial\": 7, \"lineage\": \"a-lineage\", \"resources\": []}");
+        shop.roles.attest();
+
+        assertThat(shop.votes()).isEqualTo(Map.of("carl", "approve"));
+        assertThat(shop.status().message).contains("since it was planned").doesNotContain("missing");
+    }
+
+    @Test
     void one_click_by_a_person_without_a_key_is_enough_by_default_and_the_ledger_says_who_witnessed_it()
             throws IOException {
         shop().published();

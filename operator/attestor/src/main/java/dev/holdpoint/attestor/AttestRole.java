@@ -152,7 +152,8 @@ final class AttestRole implements Role {
     /** "2 of 2" may still lack a signed tag or a hardware key. */
     private static String shortfall(AttestorObservation seen) {
         if (!(seen.votes().map(it -> it.votes().ballot()).orElse(null) instanceof Ballot.Pending pending)
-                || seen.snapshot().stage() != FlowPhase.AWAITING_APPROVAL) {
+                || seen.snapshot().stage() != FlowPhase.AWAITING_APPROVAL
+                || seen.snapshot().basis().stale().isPresent()) {
             return "";
         }
         Optional<SettingsInForce> withReviews = seen.context()

@@ -9,7 +9,6 @@ import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.review.derive.VoteCount;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,9 +27,10 @@ final class VoteReport {
         if (seen.votes().isEmpty()) {
             return;
         }
-        if (seen.snapshot().basis().stale().isPresent()
-                && !ChangeObservation.of(seen.change()).keptRounds().isEmpty()) {
-            // The next round may be long in coming, and retention keeps only the earlier plans that the votes name.
+        if (seen.snapshot().basis().stale().isPresent()) {
+            // An outdated round derives another review, for which no approval counts. The last count stays, because it
+            // tells
+            // retention which plans to keep, and the operator whom not to ask again.
             return;
         }
         VoteCount count = seen.votes().get().votes();
