@@ -7,7 +7,10 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.testing.GitShop;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;
@@ -45,6 +48,28 @@ abstract class IntakeContract extends OnTriggeredStack {
         assertThat(filesOf("main")).contains(FILE).noneMatch(path -> path.startsWith(".holdpoint"));
         assertThat(shop.world.git.atServer("rev-list", "main")).contains(commit);
         assertThat(changes()).hasSize(1);
+    }
+
+    @Test
+    void a_pull_request_waits_while_the_ledger_lacks_an_entry_that_only_another_stack_has_seen() throws IOException {
+        install();
+        GitShop git = shop.world.git;
+        String backup = git.atServer("rev-parse", LedgerFolder.BRANCH);
+        shop.world.neighbour("warehouse");
+        shop.world.hasSeen("warehouse", git.append(ShopWorld.withdrawn("lost")));
+        String complete = git.atServer("rev-parse", LedgerFolder.BRANCH);
+        git.atServer("update-ref", LedgerFolder.BRANCH, backup);
+
+        long number = open("dora");
+        for (int poll = 0; poll < 3; poll++) {
+            shop.roles.controller().takeInPullRequests(Runnable::run);
+        }
+        assertThat(changes()).isEmpty();
+
+        git.atServer("update-ref", LedgerFolder.BRANCH, complete);
+        // The clock of these roles stands still, so their backoff would never end.
+        shop.restartRoles();
+        assertThat(nextChange().getSpec().source.pullRequest.number).isEqualTo(number);
     }
 
     @Test

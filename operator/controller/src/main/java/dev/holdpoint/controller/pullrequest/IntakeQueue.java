@@ -16,6 +16,7 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
 import dev.holdpoint.reconcile.watch.ForgePoller;
@@ -305,12 +306,22 @@ final class IntakeQueue {
             placeholder.getSpec().stacks = List.of(stack);
             switch (new ChangeContextLoader(parts.ports()).of(placeholder)) {
                 case ChangeContextLoader.Found.Set(var context) -> {
+                    requireWholeLedger(context);
                     return context;
                 }
                 case ChangeContextLoader.Found.Missing missing -> problem = missing.why();
             }
         }
         throw new Stalled(problem);
+    }
+
+    /** The lost entries may be known only to another stack. A change that is opened while they are missing would end with the takeover. */
+    private void requireWholeLedger(ChangeContext context) {
+        String repository = context.settings().repository().getMetadata().getName();
+        LedgerHeads.read(
+                context.ledger(),
+                LedgerHeads.seenBy(LedgerHeads.states(parts.lister(), repository)),
+                Optional.of(context.refs()));
     }
 
     private Forge forge(ChangeContext context) {
