@@ -23,11 +23,14 @@ final class ControlPlane {
     private final Path state;
     private final Site site;
     private final Authority authority;
+    private final Authority serverAuthority;
     private final Daemons daemons;
     private final GoTools tools;
     private final Optional<NativeCluster.ServerFiles> files;
 
-    ControlPlane(NativeParts parts, Optional<NativeCluster.ServerFiles> files) {
+    /** @param serverAuthority signs the certificate of the API server */
+    ControlPlane(NativeParts parts, Authority serverAuthority, Optional<NativeCluster.ServerFiles> files) {
+        this.serverAuthority = serverAuthority;
         this.state = parts.state();
         this.site = parts.site();
         this.authority = parts.authority();
@@ -72,8 +75,8 @@ final class ControlPlane {
         daemons.stop(CONTROLLERS, STOP_GRACE);
         List<String> controllers = controllers(tools.binary(GoTool.KUBE_CONTROLLER_MANAGER));
         List<String> scheduler = scheduler(tools.binary(GoTool.KUBE_SCHEDULER));
-        Kubeconfig.write(kubeconfig(CONTROLLERS), site.api(), authority.certificateFile(), ofControllers);
-        Kubeconfig.write(kubeconfig(SCHEDULER), site.api(), authority.certificateFile(), ofScheduler);
+        Kubeconfig.write(kubeconfig(CONTROLLERS), site.api(), serverAuthority.certificateFile(), ofControllers);
+        Kubeconfig.write(kubeconfig(SCHEDULER), site.api(), serverAuthority.certificateFile(), ofScheduler);
         daemons.start(CONTROLLERS, controllers, Map.of());
         daemons.start(SCHEDULER, scheduler, Map.of());
     }
@@ -86,7 +89,7 @@ final class ControlPlane {
     }
 
     boolean ready() {
-        return ReadyProbe.answersOk(URI.create(site.api() + "/readyz"), authority.certificateFile());
+        return ReadyProbe.answersOk(URI.create(site.api() + "/readyz"), serverAuthority.certificateFile());
     }
 
     private void awaitReady() {
@@ -160,7 +163,7 @@ final class ControlPlane {
     }
 
     private List<String> apiServerCredentials() {
-        Authority.KeyAndCertificate serving = authority.server(
+        Authority.KeyAndCertificate serving = serverAuthority.server(
                 "kube-apiserver",
                 List.of(
                         "127.0.0.1",
@@ -217,7 +220,7 @@ final class ControlPlane {
                 "--kubeconfig=" + ownKubeconfig(CONTROLLERS, ClientIdentity.of(name)),
                 "--service-account-private-key-file="
                         + authority.signingKey("service-account").privateKey(),
-                "--root-ca-file=" + authority.certificateFile(),
+                "--root-ca-file=" + serverAuthority.certificateFile(),
                 "--use-service-account-credentials=true",
                 "--leader-elect=false",
                 "--secure-port=0");
@@ -239,7 +242,7 @@ final class ControlPlane {
         return Kubeconfig.write(
                 kubeconfig(part),
                 site.api(),
-                authority.certificateFile(),
+                serverAuthority.certificateFile(),
                 who.user(),
                 authority.component(part, who, List.of()));
     }

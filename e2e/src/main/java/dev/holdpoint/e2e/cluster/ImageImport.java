@@ -25,19 +25,22 @@ record ImageImport(List<String> ctr) {
      */
     String run(String tar, String name) {
         String tag = name + ":latest";
-        String listed;
         synchronized (LOCKS.computeIfAbsent(name, any -> new Object())) {
             // Otherwise the tag of an earlier import could be taken for this one's.
             images("rm", tag).run();
-            images("import", "--digests", "--base-name", name, tar).run();
-            listed = images("ls").run();
+            images("import", tar).run();
+            String listed = images("ls").run();
+            String reference = name + "@"
+                    + digest(listed, tag)
+                            .orElseThrow(
+                                    () -> new ClusterTrouble(
+                                            "containerd imported " + tar + ", but does not list " + tag + ":\n"
+                                                    + listed,
+                                            "Check that the file is one image with that tag, as Jib or `docker save` writes it."));
+            // On containerd 2, `import --digests` gives a tagged image no such name.
+            images("tag", "--force", tag, reference).run();
+            return reference;
         }
-        return digest(listed, tag)
-                .map(digest -> name + "@" + digest)
-                .filter(reference -> digest(listed, reference).isPresent())
-                .orElseThrow(() -> new ClusterTrouble(
-                        "containerd imported " + tar + ", but does not list " + tag + " and its digest:\n" + listed,
-                        "Check that the file is one image with that tag, as Jib or `docker save` writes it."));
     }
 
     /** The columns are the reference, the media type and the digest. */

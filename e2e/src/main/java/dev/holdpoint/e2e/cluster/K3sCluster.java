@@ -28,8 +28,11 @@ public final class K3sCluster implements LocalCluster {
     private final Path state;
     private final String name;
     private final Progress progress;
+    private final String docker;
 
-    K3sCluster(Cache cache, String name, Progress progress) {
+    /** @param docker the program that reaches the container */
+    K3sCluster(Cache cache, String name, Progress progress, String docker) {
+        this.docker = docker;
         this.state = cache.folder("clusters", name);
         this.name = name;
         this.progress = progress;
@@ -78,6 +81,10 @@ public final class K3sCluster implements LocalCluster {
                     "k3s would end with this command, since Testcontainers may not reuse containers here",
                     "Set TESTCONTAINERS_REUSE_ENABLE=true, as the launcher does.");
         }
+        fetchAuthorities();
+    }
+
+    void fetchAuthorities() {
         fetch("client-ca.crt", "pki/ca.crt");
         fetch("client-ca.key", "pki/ca.key");
         fetch("server-ca.crt", "pki/server-ca.crt");
@@ -127,16 +134,20 @@ public final class K3sCluster implements LocalCluster {
         String file = "client-" + who.user().replaceAll("[^A-Za-z0-9-]+", "-");
         return Kubeconfig.write(
                 state.resolve("kubeconfigs").resolve(file),
-                URI.create("https://127.0.0.1:" + port()),
+                apiServer(),
                 state.resolve("pki/server-ca.crt"),
                 who.user(),
                 authority().client(file, who));
     }
 
-    /** First address of k3s's own service range, behind which it puts itself. */
     @Override
-    public URI apiServerForPods() {
-        return URI.create("https://10.43.0.1");
+    public Path kubeconfig(Path file, String token) {
+        return Kubeconfig.write(file, apiServer(), state.resolve("pki/server-ca.crt"), token);
+    }
+
+    @Override
+    public URI apiServer() {
+        return URI.create("https://127.0.0.1:" + port());
     }
 
     /** The gateway of the container's network: on Linux an address of this machine. */
@@ -193,9 +204,9 @@ public final class K3sCluster implements LocalCluster {
         return docker(all);
     }
 
-    private static Command docker(String... words) {
+    private Command docker(String... words) {
         String[] all = new String[words.length + 1];
-        all[0] = "docker";
+        all[0] = docker;
         System.arraycopy(words, 0, all, 1, words.length);
         return Command.of(all).within(LIMIT);
     }

@@ -105,7 +105,7 @@ final class Kubelet {
                 kind: KubeletConfiguration
                 containerRuntimeEndpoint: "unix://%s"
                 address: %s
-                port: 10250
+                port: %d
                 readOnlyPort: 0
                 healthzPort: 0
                 authentication:
@@ -130,6 +130,7 @@ final class Kubelet {
                 """.formatted(
                         containerdSocket,
                         site.nodeAddress(),
+                        NodePorts.KUBELET,
                         authority.certificateFile(),
                         serving.certificate(),
                         serving.key(),

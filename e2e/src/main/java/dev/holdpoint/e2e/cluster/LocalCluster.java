@@ -40,13 +40,16 @@ public interface LocalCluster {
     /** Credentials by client certificate with this name and these groups. Valid for a day, made anew when spent. */
     Path kubeconfig(ClientIdentity who);
 
-    /** The API server as pods reach it: an address in its certificate, by IP, since there is no cluster DNS. */
-    URI apiServerForPods();
+    /** Writes a kubeconfig for commands on this machine that sign in with a bearer token. */
+    Path kubeconfig(Path file, String token);
+
+    /** The API server as this machine reaches it. */
+    URI apiServer();
 
     /** The address of this machine at which pods reach a server that the tests run here. */
     String nodeAddress();
 
-    /** Signs clients of this cluster, and servers beside it such as Git, whose clients trust its certificate. */
+    /** Signs clients of this cluster, and servers beside it such as Git, whose clients trust its certificate. On k3s, another CA signs the API server. */
     Authority authority();
 
     /**

@@ -91,7 +91,7 @@ public final class NativeCluster implements LocalCluster {
         this.tools = new GoTools(
                 options.projectRoot(), options.cache(), progress, options.controlPlane(), Conda.find(System.getenv()));
         NativeParts parts = new NativeParts(state, site, authority, daemons, tools);
-        this.controlPlane = new ControlPlane(parts, options.files());
+        this.controlPlane = new ControlPlane(parts, authority, options.files());
         this.kubelet = new Kubelet(parts);
         this.kubeRouter = new KubeRouter(parts);
         this.network = new NodeNetwork(state, site);
@@ -244,7 +244,12 @@ public final class NativeCluster implements LocalCluster {
     }
 
     @Override
-    public URI apiServerForPods() {
+    public Path kubeconfig(Path file, String token) {
+        return Kubeconfig.write(file, site.api(), authority.certificateFile(), token);
+    }
+
+    @Override
+    public URI apiServer() {
         return site.api();
     }
 

@@ -95,7 +95,7 @@ public final class Providers {
 
     private LocalCluster made(String name, Choice choice) {
         return switch (choice) {
-            case K3S -> new K3sCluster(cache, name, progress);
+            case K3S -> new K3sCluster(cache, name, progress, "docker");
             case NATIVE -> new NativeCluster(NativeCluster.Options.of(projectRoot, cache, name, progress));
         };
     }

@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
  * @param onOwnAddress true with root, when the node's address can be put on the loopback device
  */
 record Site(int number, boolean onOwnAddress) {
-    private static final int SITES = 16;
+    static final int SITES = 16;
+
+    /** A wider route, such as the 10.0.0.0/8 of a VPN, does not show that an address is in use. */
+    private static final int WIDEST_NETWORK = 12;
 
     /** The recorded site of this state folder, or the first that is free; it is recorded then. */
     static Site of(Path state, boolean onOwnAddress) {
@@ -32,7 +35,8 @@ record Site(int number, boolean onOwnAddress) {
                     .filter(Site::isFree)
                     .findFirst()
                     .orElseThrow(() -> new ClusterTrouble(
-                            "all " + SITES + " places for a cluster on this machine are taken",
+                            "all " + SITES
+                                    + " places for a cluster on this machine are taken by other clusters, or by routes into 10.96.0.0/20 or 10.244.0.0/20",
                             "Stop clusters that you don't need: `./holdpoint dev down`, with their HOLDPOINT_CACHE."));
             Files.writeString(file, Integer.toString(free.number()));
             return free;
@@ -56,8 +60,17 @@ record Site(int number, boolean onOwnAddress) {
                         .lines()
                         .noneMatch(line -> line.contains(" " + nodeAddress() + "/"));
         return addressFree
+                && (!onOwnAddress || conflicts(Host.THIS.routes()).isEmpty())
                 && !Files.exists(runFolder())
                 && loopbackPorts().stream().allMatch(Site::canListen);
+    }
+
+    /** The routes to other networks that this site's addresses would hide. */
+    List<Host.Route> conflicts(List<Host.Route> routes) {
+        return routes.stream()
+                .filter(route -> !route.device().equals(bridge()) && route.prefix() >= WIDEST_NETWORK)
+                .filter(route -> route.overlaps(serviceAddress(), 32) || route.overlaps(podGateway(), 24))
+                .toList();
     }
 
     private List<Integer> loopbackPorts() {
@@ -100,7 +113,7 @@ record Site(int number, boolean onOwnAddress) {
     }
 
     int apiPort() {
-        return onOwnAddress ? 443 : 6443 + number;
+        return onOwnAddress ? NodePorts.API_SERVER : 6443 + number;
     }
 
     URI api() {

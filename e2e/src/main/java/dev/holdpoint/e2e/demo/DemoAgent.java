@@ -33,21 +33,7 @@ final class DemoAgent {
         String token = Kube.by(site.kubectl(), site.cluster().kubeconfig(Release.INSTALLER))
                 .run("create", "token", "claude", "-n", "holdpoint-agents", "--duration=2h")
                 .strip();
-        Path kubeconfig = TextFile.secret(site.folder().resolve("agent.kubeconfig"), """
-                apiVersion: v1
-                kind: Config
-                clusters:
-                - name: c
-                  cluster: {server: "%s", certificate-authority: "%s"}
-                users:
-                - name: claude
-                  user: {token: "%s"}
-                contexts:
-                - name: c
-                  context: {cluster: c, user: claude}
-                current-context: c
-                """.formatted(
-                site.cluster().apiServerForPods(), site.cluster().authority().certificateFile(), token));
+        Path kubeconfig = site.cluster().kubeconfig(site.folder().resolve("agent.kubeconfig"), token);
         return new DemoAgent(Kube.by(site.kubectl(), kubeconfig), kubeconfig, site.folder());
     }
 

@@ -28,7 +28,7 @@ public final class TestSummary {
     private static final int SLOWEST = 20;
 
     /** Marks a skip that no machine could avoid, such as a feature that an old engine lacks. */
-    private static final String NOT_APPLICABLE = "Assumption failed: not applicable:";
+    public static final String NOT_APPLICABLE = "Assumption failed: not applicable:";
 
     private final boolean skipsFail;
     private final Map<String, Double> seconds = new TreeMap<>();

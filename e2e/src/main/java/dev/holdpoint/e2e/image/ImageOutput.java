@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
 /** Where images go to: tar files or a registry. Unchanged layers come from the cache. */
-final class ImageOutput {
+public final class ImageOutput {
     private final Cache cache;
 
-    ImageOutput(Cache cache) {
+    public ImageOutput(Cache cache) {
         this.cache = cache;
     }
 
-    Path write(JibContainerBuilder image, String name, Path tar) {
+    public Path write(JibContainerBuilder image, String name, Path tar) {
         return write(image, name, tar, Optional.empty());
     }
 

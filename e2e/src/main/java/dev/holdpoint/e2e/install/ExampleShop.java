@@ -7,6 +7,7 @@ import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.LocalCluster;
+import dev.holdpoint.e2e.cluster.NodePorts;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.forge.GiteaServer;
@@ -29,7 +30,6 @@ public final class ExampleShop {
     public static final List<String> STACKS = List.of("prod", "staging");
     public static final String REPOSITORY = "shop/infra";
 
-    private static final int PORT = 3000;
     private static final List<String> PEOPLE = List.of("ada", "ben", "cleo");
 
     private final Path examples;
@@ -49,7 +49,7 @@ public final class ExampleShop {
 
     public GiteaServer gitea(LocalCluster cluster) {
         return new GiteaServer(
-                cache.folder("clusters", name, "gitea"), cluster.authority(), cluster.nodeAddress(), PORT);
+                cache.folder("clusters", name, "gitea"), cluster.authority(), cluster.nodeAddress(), NodePorts.GITEA);
     }
 
     /** The processes that run beside the cluster and end with it. */
@@ -57,7 +57,7 @@ public final class ExampleShop {
         return new Daemons(cache.folder("clusters", name, "guests"));
     }
 
-    String gitUrl(LocalCluster cluster) {
+    public String gitUrl(LocalCluster cluster) {
         return gitea(cluster).url() + "/" + REPOSITORY + ".git";
     }
 
@@ -72,13 +72,13 @@ public final class ExampleShop {
     }
 
     /** Starts Gitea and the registry, and creates the repository unless it exists. */
-    void start(LocalCluster cluster) {
+    public void start(LocalCluster cluster) {
         new LocalRegistry(cache, progress).with(CondaProvider.RANDOM).start(cluster, name);
         host(cluster, examples.resolve("shop"), REPOSITORY);
     }
 
     /** Starts Gitea, and creates a repository {@code OWNER/NAME} with the files of a folder unless it exists. */
-    void host(LocalCluster cluster, Path files, String repository) {
+    public void host(LocalCluster cluster, Path files, String repository) {
         String[] ownerAndName = repository.split("/", 2);
         GiteaServer gitea = gitea(cluster);
         gitea.start(tools.binary(GoTool.GITEA), guests());

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.install;
 
 import dev.holdpoint.e2e.cluster.Daemons;
 import dev.holdpoint.e2e.cluster.LocalCluster;
+import dev.holdpoint.e2e.cluster.NodePorts;
 import dev.holdpoint.e2e.demo.DemoPerson;
 import dev.holdpoint.e2e.git.GitRole;
 import dev.holdpoint.e2e.git.GitServerMain;
@@ -14,7 +15,6 @@ import java.util.List;
 final class LocalGitServer {
     static final List<String> PEOPLE = List.of("ada", "ben", "cleo");
 
-    private static final int PORT = 8418;
     private static final String REPOSITORY = "infra";
 
     private final Path folder;
@@ -28,7 +28,7 @@ final class LocalGitServer {
     }
 
     static String host(LocalCluster cluster) {
-        return cluster.nodeAddress() + ":" + PORT;
+        return cluster.nodeAddress() + ":" + NodePorts.GIT;
     }
 
     /**
@@ -50,7 +50,7 @@ final class LocalGitServer {
         DemoPerson.in(people, "operator");
         DemoPerson.in(people, "attestor");
         Seed.fill(site.repository(REPOSITORY), DemoPerson.in(people, "ada"), seed);
-        GitServerMain.start(daemons, folder, PORT, cluster.nodeAddress());
+        GitServerMain.start(daemons, folder, NodePorts.GIT, cluster.nodeAddress());
     }
 
     /** Kills the server, runs the action, and starts the server again. */
@@ -60,7 +60,7 @@ final class LocalGitServer {
         try {
             action.run();
         } finally {
-            GitServerMain.start(daemons, folder, PORT, cluster.nodeAddress());
+            GitServerMain.start(daemons, folder, NodePorts.GIT, cluster.nodeAddress());
         }
     }
 }

@@ -14,6 +14,8 @@ import dev.holdpoint.e2e.cluster.Daemons;
 import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.e2e.cluster.Host;
+import dev.holdpoint.e2e.cluster.HostCheck;
 import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.Pods;
 import dev.holdpoint.e2e.cluster.Progress;
@@ -248,7 +250,7 @@ public final class LocalInstallation implements ClusterInstallation {
                 .replace("${rosterPin}", pin.hex())
                 .replace("${keys}", chosen.keys())
                 .replace("${statesKey}", chosen.statesKey())
-                .replace("${standbyStacks}", "2")
+                .replace("${standbyStacks}", HostCheck.hasRoomForWarmPool(Host.THIS) ? "2" : "0")
                 .replace("${custodyMegabytes}", "200");
         if (kms.isPresent()) {
             deployments = CloudIdentity.addTo(deployments);

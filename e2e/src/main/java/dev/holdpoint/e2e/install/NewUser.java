@@ -18,10 +18,10 @@ import java.util.stream.Stream;
  * Ada's machine: a home folder with her SSH key, the unpacked CLI archive and a clone. Her shell has no Java, Helm or kubectl, and nothing
  * of Holdpoint's checkout.
  */
-record NewUser(Path home, Path kubeconfig, Path authority, Map<String, String> variables) {
+public record NewUser(Path home, Path kubeconfig, Path authority, Map<String, String> variables) {
     private static final List<String> TOOLS = List.of("sh", "git", "ssh-keygen", "readlink");
 
-    NewUser(Path home, Path kubeconfig, Path authority) {
+    public NewUser(Path home, Path kubeconfig, Path authority) {
         this(home, kubeconfig, authority, Map.of());
     }
 
@@ -33,23 +33,23 @@ record NewUser(Path home, Path kubeconfig, Path authority, Map<String, String> v
                 .toList();
     }
 
-    void unpack(Path archive, String name) throws IOException {
+    public void unpack(Path archive, String name) throws IOException {
         Command.of("tar", "-xzf", archive.toString()).in(home).run();
         link(home.resolve(name).resolve("bin/holdpoint"));
     }
 
     /** Puts a program on her PATH. */
-    void link(Path program) throws IOException {
+    public void link(Path program) throws IOException {
         Files.createSymbolicLink(Files.createDirectories(home.resolve("bin")).resolve(program.getFileName()), program);
     }
 
     /** Creates her key, adds it to her account, and clones the repository. */
-    void signUp(GiteaServer gitea, String repository) throws IOException {
+    public void signUp(GiteaServer gitea, String repository) throws IOException {
         signUp(gitea, repository, "ada");
     }
 
     /** The same for another person. */
-    void signUp(GiteaServer gitea, String repository, String login) throws IOException {
+    public void signUp(GiteaServer gitea, String repository, String login) throws IOException {
         for (String tool : TOOLS) {
             link(Path.of(Command.of("sh", "-c", "command -v " + tool).run().strip()));
         }
@@ -81,12 +81,12 @@ record NewUser(Path home, Path kubeconfig, Path authority, Map<String, String> v
         type("git clone -q " + gitea.url() + "/" + repository + ".git .");
     }
 
-    Path checkout() {
+    public Path checkout() {
         return home.resolve("infra");
     }
 
     /** Types a line in the checkout. */
-    Command.Result attempt(String line) {
+    public Command.Result attempt(String line) {
         List<String> words = new ArrayList<>(List.of("env", "-i", "PATH=" + home.resolve("bin")));
         words.addAll(environment());
         words.addAll(List.of("sh", "-ec", line));
@@ -97,7 +97,7 @@ record NewUser(Path home, Path kubeconfig, Path authority, Map<String, String> v
     }
 
     /** The same for a line that must succeed; returns its output. */
-    String type(String line) {
+    public String type(String line) {
         Command.Result result = attempt(line);
         if (!result.ok()) {
             throw new ClusterTrouble(

@@ -9,6 +9,7 @@ import dev.holdpoint.e2e.cluster.Authority.KeyAndCertificate;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Daemons;
 import dev.holdpoint.e2e.cluster.LocalCluster;
+import dev.holdpoint.e2e.cluster.NodePorts;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
@@ -23,7 +24,7 @@ import java.util.Map;
 
 /** A provider registry on a local cluster's node address. It runs until the cluster is taken down. */
 public final class LocalRegistry {
-    private static final int PORT = 8419;
+
     private static final String DAEMON = "provider-registry";
 
     private final Cache cache;
@@ -88,7 +89,7 @@ public final class LocalRegistry {
                             RegistryServer.class.getName(),
                             site.folder().toString(),
                             address,
-                            Integer.toString(PORT),
+                            Integer.toString(NodePorts.REGISTRY),
                             identity.certificate().toString(),
                             identity.key().toString()),
                     Map.of());
@@ -103,11 +104,11 @@ public final class LocalRegistry {
 
     /** Its certificate is signed by the cluster's authority. */
     public static String url(LocalCluster cluster) {
-        return "https://" + cluster.nodeAddress() + ":" + PORT;
+        return "https://" + cluster.nodeAddress() + ":" + NodePorts.REGISTRY;
     }
 
     private static boolean listens(String address) {
-        try (Socket socket = new Socket(address, PORT)) {
+        try (Socket socket = new Socket(address, NodePorts.REGISTRY)) {
             return socket.isConnected();
         } catch (IOException e) {
             return false;

@@ -85,7 +85,7 @@ public final class TestCluster implements AutoCloseable {
         return clients.computeIfAbsent(
                 "token " + token,
                 key -> client(new ConfigBuilder(Config.empty())
-                        .withMasterUrl(cluster.apiServerForPods().toString())
+                        .withMasterUrl(cluster.apiServer().toString())
                         .withCaCertFile(cluster.authority().certificateFile().toString())
                         .withOauthToken(token)
                         .build()));

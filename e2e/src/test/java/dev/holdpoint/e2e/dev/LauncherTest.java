@@ -113,7 +113,7 @@ class LauncherTest {
 
     /** The launcher compiles them before Maven has fetched any library. */
     @Test
-    void the_demos_downloads_need_only_the_jdk(@TempDir Path classes) {
+    void the_demos_check_and_downloads_need_only_the_jdk(@TempDir Path classes) {
         Path sources = ROOT.resolve("e2e/src/main/java");
         Command.Result result = Command.of(
                         Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
@@ -125,6 +125,8 @@ class LauncherTest {
                         classes.toString(),
                         "-sourcepath",
                         sources.toString(),
+                        sources.resolve("dev/holdpoint/e2e/demo/DemoRequirements.java")
+                                .toString(),
                         sources.resolve("dev/holdpoint/e2e/demo/DemoDownloads.java")
                                 .toString())
                 .attempt();

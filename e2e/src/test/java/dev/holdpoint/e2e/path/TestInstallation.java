@@ -85,7 +85,7 @@ final class TestInstallation implements AutoCloseable {
                     .getToken();
         }
         KubernetesClient agent = client(new ConfigBuilder(Config.empty())
-                .withMasterUrl(cluster.apiServerForPods().toString())
+                .withMasterUrl(cluster.apiServer().toString())
                 .withCaCertFile(cluster.authority().certificateFile().toString())
                 .withOauthToken(token)
                 .build());

@@ -1,0 +1,32 @@
+package dev.holdpoint.e2e.demo;
+
+import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.e2e.cluster.Host;
+import dev.holdpoint.e2e.cluster.HostCheck;
+import dev.holdpoint.e2e.cluster.NodeRequirements;
+import dev.holdpoint.e2e.cluster.Pods;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names everything that the demo lacks on this machine. The launcher runs it before the build, so it may use only the JDK. */
+public final class DemoRequirements {
+    private static final int ADMINISTRATOR_MUST_ACT = 6;
+
+    private DemoRequirements() {}
+
+    public static void main(String[] arguments) {
+        Pods pods = NodeRequirements.probe();
+        boolean onK3s = pods instanceof Pods.DoNotRun
+                && Command.of("docker", "info").attempt().ok();
+        List<String> missing = new ArrayList<>(HostCheck.missing(Host.THIS, !onK3s));
+        if (!onK3s && pods instanceof Pods.DoNotRun(String reason)) {
+            missing.add("Pods: " + reason + ".");
+        }
+        if (!missing.isEmpty()) {
+            System.err.println("holdpoint: the demo cannot run here:");
+            missing.forEach(line -> System.err.println("  - " + line));
+            System.err.println("Nothing was built. The demo's output is in docs/start/demo.md.");
+            System.exit(ADMINISTRATOR_MUST_ACT);
+        }
+    }
+}
