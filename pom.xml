@@ -835,7 +835,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- -Dholdpoint.suite=NAME runs one suite of e2e/suites.txt. The next three also have tests under operator/. -->
+    <!-- -Dholdpoint.suite=NAME selects a run or a suite of e2e/suites.txt. The next four also have tests under operator/. -->
     <profile>
       <id>suite</id>
       <activation>
@@ -873,7 +873,20 @@
       </activation>
       <properties>
         <skipTests>false</skipTests>
-        <test.tags>slow &amp; !long</test.tags>
+        <test.tags>slow &amp; !release &amp; !long</test.tags>
+      </properties>
+    </profile>
+    <profile>
+      <id>release-modules</id>
+      <activation>
+        <property>
+          <name>holdpoint.suite</name>
+          <value>release-modules</value>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>false</skipTests>
+        <test.tags>release &amp; !long</test.tags>
       </properties>
     </profile>
     <profile>

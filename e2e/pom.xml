@@ -10,8 +10,6 @@
   <artifactId>holdpoint-e2e</artifactId>
   <name>Holdpoint e2e: scenarios, demo and the local cluster</name>
   <properties>
-    <!-- How many scenarios are played side by side; see AtThePlace. -->
-    <chains>2</chains>
     <skipTests>false</skipTests>
   </properties>
   <dependencies>
@@ -160,7 +158,6 @@
           <argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <e2e.suite>${e2e.suite}</e2e.suite>
-            <junit.jupiter.execution.parallel.config.fixed.parallelism>${chains}</junit.jupiter.execution.parallel.config.fixed.parallelism>
           </systemPropertyVariables>
           <environmentVariables>
             <!-- A k3s cluster outlives the command that started it; Testcontainers asks for leave. -->
@@ -204,18 +201,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>full</id>
-      <activation>
-        <property>
-          <name>holdpoint.full</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <chains>3</chains>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -2,24 +2,30 @@
 
 test_help() {
   cat <<'EOF'
-Usage: holdpoint test [-h] [--fast | --integration | --suite NAME | --full |
-                      --only GLOB]
+Usage: holdpoint test [-h] [--fast | --integration | --release | --exhaustive |
+                      --full | --suite NAME | --only GLOB] [--keep]
 Checks the format, and tests every promise, the path from a change to its merge,
 and the attacks on a real API server. Needs Git, OpenSSH and a conda client, but
 not root. A test that this machine cannot run is skipped with the reason; with
 CI=true it fails the run.
       --fast        Only the quick tests that need no server, with a tenth of
                       the fuzz inputs and no format check.
-      --integration The other tests that CI runs. The journey on pods needs
+      --integration The other tests that CI runs. The journeys on pods need
                       root on a disposable Linux machine.
-      --suite NAME  One suite of long tests.
+      --release     What a release needs besides CI: upgrade, recovery, kills
+                      and the AWS provider.
+      --exhaustive  All remaining tests, which take hours.
+      --full        The default run and the three above. Started again on the
+                      same commit, --release, --exhaustive and --full leave out
+                      what passed.
+      --suite NAME  The tests of one subject, from any run.
       --list-suites Print the names of the suites.
-      --full        Every suite, which takes hours. Started again on the same
-                      commit, it leaves out the suites that passed.
       --only GLOB   Only the test classes whose names match, long tests included,
                       with no format check. Examples: MainJobTest,
                       'Kube*Test', 'policies/*', 'CorpusTest,QueueTest',
                       'VotesTest#a_reject*' (methods).
+      --keep        Leave the journeys' installation running, and use it again
+                      while the product is unchanged.
   -h, --help        Show this help message and exit.
 Exit codes: 0 every test passed or was skipped; 1 one failed or nothing ran;
 2 bad input; 6 something is missing on this machine.
@@ -37,10 +43,10 @@ play_demo() {
 
 list_suites() {
   echo default
-  awk '/^[a-z]/ && $1 !~ /^(fast|default|manual)$/ { print $1 }' "$here/e2e/suites.txt" | sort -u
+  { echo integration,release-modules; awk '/^[+a-z]/ && $2 != "-" { print $2 }' "$here/e2e/suites.txt"; } | tr , '\n' | sort -u
 }
 
-# The folder where --full records the suites that passed on this commit. Empty if something is not committed.
+# The folder where the long runs record what passed on this commit. Empty if something is not committed.
 passed_folder() {
   local tree
   [ -z "$(git -C "$here" status --porcelain 2>&1)" ] && tree="$(git -C "$here" rev-parse 'HEAD^{tree}')" || return 0
@@ -71,7 +77,8 @@ test_progress() {
 
 # One failed test hides no other module's; the summary decides. A test process that dies still ends the build.
 play() {
-  mvn -B -ntp -fae -T2 -Dmaven.test.failure.ignore=true -f "$here/pom.xml" "$@" 2>&1 | tee -a "$here/target/test.log" | test_progress
+  mvn -B -ntp -fae -T2 -Dmaven.test.failure.ignore=true -Dholdpoint.keep="$keep" -Dholdpoint.passed="${passed_tests:-}" \
+    -f "$here/pom.xml" "$@" 2>&1 | tee -a "$here/target/test.log" | test_progress
 }
 
 # Takes PROGRAM from the conda-forge package NAME VERSION unless it is on the PATH. Without it, its tests are skipped.
@@ -90,8 +97,9 @@ play_suite() {
   case "$1" in
     default) play verify ;;
     fast) play test -Dholdpoint.quick -Dholdpoint.suite=fast ;;
-    integration) play verify -Dholdpoint.quick -Dholdpoint.suite=integration ;;
-    *) { [ "$1" != demo ] || play_demo; } && play verify -Dholdpoint.quick -Dholdpoint.full=true -Dholdpoint.suite="$1" ;;
+    release-modules) play test -pl '!e2e' -Dholdpoint.quick -Dholdpoint.suite="$1" ;;
+    integration | release-run) play verify -Dholdpoint.quick -Dholdpoint.suite="$1" ;;
+    *) { [[ "$1" != demo && "$1" != exhaustive-run ]] || play_demo; } && play verify -Dholdpoint.quick -Dholdpoint.full=true -Dholdpoint.suite="$1" ;;
   esac
 }
 
@@ -106,22 +114,30 @@ summarized() {
   "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$here/e2e/src/main/java/dev/holdpoint/e2e/dev/TestSummary.java" "$here" "$status"
 }
 
-play_all() {
-  local passed suite log result results=() status=0
+# Plays these selections. Of a long run in e2e, the classes that passed are recorded; of the others, the whole.
+play_resumably() {
+  local passed passed_tests suite log result results=() status=0
   passed="$(passed_folder)"
   [ -n "$passed" ] || say "something is not committed, so this run cannot be resumed"
   mkdir -p "$here/target/suites"
-  for suite in $(list_suites); do
+  for suite in "$@"; do
     if [ -n "$passed" ] && [ -e "$passed/$suite" ]; then
       results+=("$suite: passed earlier on this commit")
       continue
     fi
-    say "running the suite $suite"
+    passed_tests=""
+    if [ -n "$passed" ] && [[ "$suite" == *-run ]]; then passed_tests="$passed/$suite.tests"; fi
+    say "running $suite"
+    [ ! -s "$passed_tests" ] || say "leaving out $(grep -c . "$passed_tests") tests that passed on this commit"
     log="$here/target/suites/$suite.log"
     summarized play_suite "$suite" | tee "$log" || status=1
+    cp "$here/target/test.log" "$here/target/suites/$suite.maven.log"
     result="$(tail -n 1 "$log")"
     results+=("$suite: $result ($log)")
-    if [ -n "$passed" ] && [[ "$result" == *' 0 failed, 0 skipped' ]]; then touch "$passed/$suite"; fi
+    # A skip that no machine could avoid leaves nothing to resume.
+    if [ -n "$passed" ] && [[ "$result" == *' 0 failed, '* ]] && ! grep '^skipped: ' "$log" | grep -v 'not applicable:' >/dev/null; then
+      touch "$passed/$suite"
+    fi
   done
   printf '%s\n' "${results[@]}"
   return "$status"
@@ -171,20 +187,25 @@ check_suite() {
 }
 
 run_test() {
-  local mode=default
+  local mode=default keep=false word
   if asks_for_help "$@"; then
     test_help
     return
   fi
+  for word in "$@"; do
+    shift
+    if [ "$word" = --keep ]; then keep=true; else set -- "$@" "$word"; fi
+  done
   case "$#:${1:-}" in
     0:) ;;
     1:--fast | 1:--full | 1:--integration) mode="${1#--}" ;;
+    1:--release | 1:--exhaustive) mode="${1#--}-run" ;;
     1:--only=?*) mode=only; set -- --only "${1#*=}" ;;
     2:--only) mode=only ;;
     1:--suite=?*) mode="${1#*=}"; check_suite "$mode" ;;
     2:--suite) mode="$2"; check_suite "$mode" ;;
     1:--list-suites) list_suites; return ;;
-    *) say "test takes --fast, --full, --only GLOB (in quotes), --integration, --suite NAME, --list-suites or nothing, found: $*"; exit 2 ;;
+    *) say "test takes --fast, --full, --only GLOB (in quotes), --integration, --release, --exhaustive, --suite NAME, --list-suites or nothing, found: $*"; exit 2 ;;
   esac
   [ "$mode" != only ] || check_globs "${2:-,}"
   case "$mode" in
@@ -197,7 +218,9 @@ run_test() {
   command -v ssh-keygen >/dev/null || need "ssh-keygen is needed; install OpenSSH (Debian: apt-get install openssh-client)"
   say "running tests ($mode); the whole log is $here/target/test.log"
   case "$mode" in
-    full) play_all ;;
+    release-run) play_resumably release-modules release-run ;;
+    exhaustive-run) play_resumably fuzz exhaustive-run ;;
+    full) play_resumably default integration release-modules release-run fuzz exhaustive-run ;;
     only) summarized play_only "$2" ;;
     *) summarized play_suite "$mode" ;;
   esac
@@ -213,6 +236,7 @@ run_lint() {
   no_system_packages=yes
   find_jdk
   find_maven
-  mvn -B -ntp -fae -T2 -f "$here/pom.xml" -Plint test-compile 2>&1 | build_progress
+  # Unlike a build, Error Prone runs long enough for the optimizing JIT, which .mvn/jvm.config turns off.
+  MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" mvn -B -ntp -fae -T2 -f "$here/pom.xml" -Plint test-compile 2>&1 | build_progress
   say "lint passed ($SECONDS s)"
 }

@@ -1,4 +1,4 @@
-# Builds the manual and runs lint, the default tests and the integration tests on each change, and every long suite nightly: docs/develop/testing.md.
+# Builds the manual and runs lint, the default tests and the integration tests on each change, and the other tests nightly, by suite: docs/develop/testing.md.
 name: Test
 
 on:

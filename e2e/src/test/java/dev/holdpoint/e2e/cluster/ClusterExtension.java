@@ -1,7 +1,10 @@
 package dev.holdpoint.e2e.cluster;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import dev.holdpoint.e2e.install.Release;
 import dev.holdpoint.e2e.suites.FastSuite;
+import dev.holdpoint.e2e.suites.SharedCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -17,22 +20,22 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
-import org.opentest4j.TestAbortedException;
 
 /**
- * Gives tests a {@link TestCluster}: one per JVM, started when the first test asks for it and stopped at the end. Where
+ * Gives tests a {@link TestCluster}: one per JVM, started when the first test asks for it and stopped after the last. Where
  * it cannot run, each test is skipped by its name with the condition that failed.
  *
  * <p>{@code -Dholdpoint.cluster=NAME} takes or starts the cluster of that name and leaves it running.
  */
-public final class ClusterExtension implements ExecutionCondition, ParameterResolver {
-    private static final Namespace HERE = Namespace.create(ClusterExtension.class);
+public final class ClusterExtension extends SharedCluster<TestCluster> implements ExecutionCondition {
+
     static final Path ROOT =
             Path.of(System.getProperty("holdpoint.root", ".")).toAbsolutePath().normalize();
+
+    public ClusterExtension() {
+        super(TestCluster.class);
+    }
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
@@ -61,19 +64,8 @@ public final class ClusterExtension implements ExecutionCondition, ParameterReso
     }
 
     @Override
-    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == TestCluster.class;
-    }
-
-    @Override
-    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        trouble(needsPods(context)).ifPresent(why -> {
-            throw new TestAbortedException(why);
-        });
-        return context.getRoot().getStore(HERE).computeIfAbsent(TestCluster.class, key -> start(), TestCluster.class);
-    }
-
-    private static TestCluster start() {
+    protected TestCluster start(ExtensionContext context) {
+        trouble(needsPods(context)).ifPresent(why -> abort(why));
         Cache cache = Cache.ofThisMachine();
         Progress progress = new Progress(System.err, cache);
         Optional<String> kept = Optional.ofNullable(System.getProperty("holdpoint.cluster"));

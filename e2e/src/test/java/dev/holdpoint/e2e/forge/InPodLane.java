@@ -9,12 +9,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/**
- * Runs a class in the second lane, in turn with any pod scenarios. In the default run, this lane computes while the first one waits
- * for its clusters. The class must not use the shared cluster or Gitea.
- */
+/** Runs a class in the second lane, which computes while the first one waits for its pods. The class must not use a cluster or Gitea. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Execution(CONCURRENT)
-@ResourceLock("path")
+@ResourceLock("second lane")
 public @interface InPodLane {}

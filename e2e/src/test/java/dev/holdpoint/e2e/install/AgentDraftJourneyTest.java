@@ -8,11 +8,9 @@ import dev.holdpoint.e2e.agents.AgentPrograms;
 import dev.holdpoint.e2e.agents.AgentSession;
 import dev.holdpoint.e2e.agents.OfflineMachine;
 import dev.holdpoint.e2e.agents.RealAgent;
-import dev.holdpoint.e2e.cluster.Wait;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +20,6 @@ import org.junit.jupiter.api.Test;
 class AgentDraftJourneyTest extends OnEmptyCluster {
     private static final String FILE = "live/dev/main.tf";
     private static final String API = "terraform_data.api";
-    private static final Duration STEP = Duration.ofMinutes(5);
     private static final int MOST_WAITS = 8;
     private static final String DEV = """
             resource "terraform_data" "api" {
@@ -34,7 +31,7 @@ class AgentDraftJourneyTest extends OnEmptyCluster {
     void a_real_agent_corrects_its_draft_before_it_calls_reviewers() throws IOException {
         AgentPrograms programs = AgentPrograms.install();
         onEmptyCluster(DEV, cluster -> {
-            installForThree(cluster);
+            site.installForThree();
             createTheApi();
             ada.type("holdpoint agent setup --for claude");
             ada.type("holdpoint agent setup --for claude --user --allow-tools --kubeconfig ~/agent.kubeconfig");
@@ -64,9 +61,8 @@ class AgentDraftJourneyTest extends OnEmptyCluster {
         benApproves(pull);
         awaitMerge(pull);
         ada.type("git checkout -q . && git pull -q");
-        Wait.until(
+        await(
                 "the inventory has the API",
-                STEP,
                 () -> ada.attempt("holdpoint resources live-dev").output().contains(API));
     }
 
@@ -94,10 +90,7 @@ class AgentDraftJourneyTest extends OnEmptyCluster {
 
     private void handToReviewers(AgentSession claude, JsonNode draft) throws IOException {
         String pull = found("/pulls/(\\d+)", status(draft, "review"));
-        Wait.until(
-                "the draft has its plan",
-                STEP,
-                () -> String.join("\n", comments(pull)).contains("Planned as a draft"));
+        await("the draft has its plan", () -> String.join("\n", comments(pull)).contains("Planned as a draft"));
         assertThat(reviewRequests(pull)).isEmpty();
 
         JsonNode ready = planned(claude, call(claude, "ready_change", Map.of("change", status(draft, "change"))));
@@ -141,26 +134,10 @@ class AgentDraftJourneyTest extends OnEmptyCluster {
     }
 
     private void benApproves(String pull) {
-        Wait.until(
+        await(
                 "Ben is asked to review pull request " + pull,
-                STEP,
                 () -> reviewRequests(pull).contains("ben"));
-        gitea.user("ben")
-                .review(
-                        REPOSITORY + "/pulls/" + pull,
-                        "APPROVED",
-                        get("/pulls/" + pull).at("/head/sha").asText(),
-                        "");
-    }
-
-    /** One name for each time that a review was requested. */
-    private List<String> reviewRequests(String pull) {
-        return get("/issues/" + pull + "/timeline?limit=50")
-                .valueStream()
-                .filter(event -> event.path("type").asText().equals("review_request")
-                        && !event.path("removed_assignee").asBoolean())
-                .map(event -> event.at("/assignee/login").asText())
-                .toList();
+        clickApprove(pull, "ben");
     }
 
     private JsonNode get(String path) {

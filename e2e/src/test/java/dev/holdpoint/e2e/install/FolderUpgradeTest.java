@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.plan.Inputs;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
@@ -21,13 +22,14 @@ class FolderUpgradeTest extends OnEmptyCluster {
         PreviousRelease previous = PreviousRelease.build(ROOT, PreviousRelease.LATEST, cache, progress);
         onEmptyCluster("resource \"terraform_data\" \"api\" {\n  input = \"v1\"\n}\n", cluster -> {
             String oldImage = cluster.importImage(previous.image(), Images.HOLDPOINT);
+            String image = site.image();
             ada.link(new GoTools(ROOT, cache, progress).binary(GoTool.HELM));
             Files.writeString(ada.home().resolve("old"), previous.launcher());
             ada.type("ssh-keygen -q -t ed25519 -N '' -f ~/ben");
             ada.type(
                     "sh ~/old init ~/holdpoint --me ada --approver ada --approver ben=$HOME/ben.pub --approver cleo --image "
                             + oldImage + " --token-file ~/bot-token --reader-token-file ~/read-token"
-                            + initFlags(cluster));
+                            + site.initFlags());
             ada.type("sh ~/old settings sign -f ~/holdpoint --key ~/ben");
             ada.type("sh ~/old install ~/holdpoint");
             ada.type("sh ~/old agent kubeconfig agent --out ~/agent.kubeconfig");
@@ -45,12 +47,11 @@ class FolderUpgradeTest extends OnEmptyCluster {
                     .contains(image)
                     .doesNotContain(oldImage);
 
-            awaitComment(open, "Waiting for approval", "round 2");
+            String round = Inputs.PREVIEW_FORMAT > PreviousRelease.LATEST_PREVIEW_FORMAT ? "round 2" : "round 1";
+            awaitComment(open, "Waiting for approval", round);
             applied(open, "1 to change");
-            awaitComment(open, "**Applied**", "state serial 1");
-            String root = found("rosterPin: \"?([0-9a-f]{64})", Files.readString(values));
-            assertThat(ada.type("git fetch -q && holdpoint verify --root " + root))
-                    .contains("SOUND", "order 2 of live-dev");
+            awaitComment(open, "**Applied**", "state serial 1", round);
+            assertThat(verifyLedger()).contains("order 2 of live-dev");
             assertThat(ada.type("holdpoint doctor")).contains("Nothing is broken");
         });
     }

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.NativeCluster;
+import dev.holdpoint.e2e.cluster.PodProcesses;
 import dev.holdpoint.e2e.cluster.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 
 /** The journey of {@link FirstPullRequestTest} with NetworkPolicies enforced. Gitea is on port 3000, and the values are those of {@code init}. */
@@ -91,9 +90,8 @@ class NetworkPolicyJourneyTest extends FirstPullRequestTest {
 
     /** Connects from the pod's network namespace, because the admission policies deny `kubectl exec`. */
     private static boolean connects(RunningPod from, String address, int port) {
-        long pid = ProcessHandle.allProcesses()
+        long pid = PodProcesses.of(from.uid()).stream()
                 .map(ProcessHandle::pid)
-                .filter(one -> cgroup(one).contains("pod" + from.uid()))
                 .min(Long::compare)
                 .orElseThrow();
         Command.Result result = Command.of(
@@ -105,13 +103,5 @@ class NetworkPolicyJourneyTest extends FirstPullRequestTest {
             assertThat(result.output()).as("kube-router rejects what it blocks").contains("Connection refused");
         }
         return result.ok();
-    }
-
-    private static String cgroup(long pid) {
-        try {
-            return Files.readString(Path.of("/proc/" + pid + "/cgroup"));
-        } catch (IOException ended) {
-            return "";
-        }
     }
 }

@@ -16,6 +16,8 @@ import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.docs.DocPage;
 import dev.holdpoint.e2e.forge.GiteaUser;
+import dev.holdpoint.e2e.journey.TeamJourney;
+import dev.holdpoint.e2e.journey.TeamSite;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -39,7 +41,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
  * types the commands of the manual and those that Holdpoint prints. The reviews are kept in {@code target/observe-reviews}.
  */
 class ObserveJourneyTest {
-    private static final Path ROOT = OnEmptyCluster.ROOT;
+    private static final Path ROOT = TeamSite.ROOT;
     private static final String REPOSITORY = "/repos/" + FirstDay.REPOSITORY;
     private static final String BUCKET = "shop-state";
     private static final String APPROVE = "(?m)^ *(holdpoint approve .*)$";
@@ -199,7 +201,7 @@ class ObserveJourneyTest {
         ada.type("git pull -q --ff-only");
         ada.type(gettingStarted.block("holdpoint agent kubeconfig").strip());
         WebappChanges.LOG_RETENTION.edit(ada.checkout());
-        String proposed = ada.type(OnEmptyCluster.AS_AGENT + " --title 'Keep logs for 90 days'");
+        String proposed = ada.type("holdpoint propose --kubeconfig ~/agent.kubeconfig --title 'Keep logs for 90 days'");
         String pull = found("https://\\S+/pulls/(\\d+)", proposed);
         ada.type(found(APPROVE, review(pull, "holdpoint approve")));
         await(
@@ -310,6 +312,6 @@ class ObserveJourneyTest {
     }
 
     private static String found(String pattern, String text) {
-        return OnEmptyCluster.found(pattern, text);
+        return TeamJourney.found(pattern, text);
     }
 }

@@ -18,7 +18,8 @@ import java.util.List;
  * @param root its source tree
  */
 public record PreviousRelease(Path root) {
-    public static final String LATEST = "449d2376609807b3f45d527786e9540471990d01";
+    public static final String LATEST = "ec0017f2ec9198382b5437d8504d6d7b3a9528d6";
+    static final int LATEST_PREVIEW_FORMAT = 14;
     public static final String FIRST = "f4f5efe1dcc19fb515f152283f1f41468f131469";
 
     private static final String JAVA =
@@ -60,7 +61,16 @@ public record PreviousRelease(Path root) {
                 .in(clone)
                 .run();
         Command.of("tar", "-xf", "source.tar").in(root).run();
-        Command.of("mvn", "-q", "-B", "-ntp", "-Dmaven.test.skip=true", "-Dspotless.check.skip=true", "package")
+        // Another timestamp gives the release an image of its own, even if the product has not changed since.
+        Command.of(
+                        "mvn",
+                        "-q",
+                        "-B",
+                        "-ntp",
+                        "-Dmaven.test.skip=true",
+                        "-Dspotless.check.skip=true",
+                        "-Dproject.build.outputTimestamp=2026-01-01T00:00:00Z",
+                        "package")
                 .in(root)
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .within(Duration.ofMinutes(30))

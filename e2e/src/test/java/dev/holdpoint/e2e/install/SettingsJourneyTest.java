@@ -2,10 +2,7 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.Wait;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -18,16 +15,15 @@ class SettingsJourneyTest extends OnEmptyCluster {
     private NewUser cleo;
 
     @Test
-    void people_stacks_and_guards_change_by_pull_request() throws IOException {
+    void people_and_stacks_change_by_pull_request() throws IOException {
         onEmptyCluster(API, cluster -> {
             NewUser installer = ada;
-            ben = colleague("ben");
-            cleo = colleague("cleo");
-            gitea.admin()
-                    .send("PATCH", REPOSITORY + "/branch_protections/main", Map.of("block_on_outdated_branch", true));
+            ben = site.colleague("ben");
+            cleo = site.colleague("cleo");
+            protect("main", Map.of("block_on_outdated_branch", true));
             ada.type(
                     "holdpoint init ~/holdpoint --approver ada,ben --spare-key ~/stick/spare --requires UpToDate --token-file ~/bot-token --reader-token-file ~/read-token"
-                            + initFlags(cluster));
+                            + site.initFlags());
             assertThat(ben.type("holdpoint settings sign -f " + ada.home().resolve("holdpoint")))
                     .contains("To sign: ApproverRoster");
             ada.type("holdpoint install ~/holdpoint");
@@ -38,7 +34,7 @@ class SettingsJourneyTest extends OnEmptyCluster {
             signed("holdpoint roster add cleo");
             applied(open("queue", "live/dev/queue.tf", QUEUE), "2 to add");
             aRootIsAddedRenamedAndRetired();
-            aGuardIsAddedAndLifted();
+            commentsHelpAndCancel();
             assertThat(ada.type("echo y | holdpoint roster remove cleo --key ~/stick/spare"))
                     .contains("cleo leaves the roster", "version 3 is in force");
 
@@ -67,13 +63,9 @@ class SettingsJourneyTest extends OnEmptyCluster {
 
         String deleted = open("delete", "git rm -qr batch");
         signed(command(deleted, "holdpoint stack retire"));
-        Wait.until(
+        await(
                 "the deletion may be merged",
-                STEP,
-                () -> asAda().get(REPOSITORY + "/commits/" + head(deleted) + "/status")
-                        .path("state")
-                        .asText()
-                        .equals("success"));
+                () -> commitStatus(deleted).path("state").asText().equals("success"));
         assertThat(admin.run(
                         "get",
                         "sstate",
@@ -85,76 +77,8 @@ class SettingsJourneyTest extends OnEmptyCluster {
                 .isNotBlank();
     }
 
-    private void aGuardIsAddedAndLifted() throws IOException {
-        String guard = open("guard", ".holdpoint/settings/guards/queue.yaml", """
-    apiVersion: holdpoint.dev/v1alpha1
-    kind: DeletionGuard
-    metadata: {name: queue}
-    spec:
-      version: 1
-      stack: live-dev
-      addresses: [terraform_data.queue]
-    """);
-        bothSign("y", command(guard, "holdpoint settings approve"));
-
-        String removal = open("remove", "git rm -q live/dev/queue.tf");
-        String lift = command(removal, "holdpoint guard lift");
-        bothSign("terraform_data.queue", lift);
-        assertThat(ada.type(lift)).contains("The lift is in force");
-        say(removal, "/holdpoint plan");
-        awaitComment(removal, "critical", "holdpoint approve");
-        say(removal, "/holdpoint help");
-        awaitComment(removal, "/holdpoint why", "/holdpoint cancel");
-        say(removal, "/holdpoint cancel");
-        awaitComment(removal, "The change is withdrawn");
-    }
-
-    private NewUser colleague(String login) throws IOException {
-        NewUser user = new NewUser(
-                Files.createDirectory(ada.home().resolveSibling(login)),
-                ada.home().resolve("no-kubeconfig"),
-                ada.authority());
-        user.link(ada.home().resolve("bin/holdpoint"));
-        user.signUp(gitea, ExampleShop.REPOSITORY, login);
-        return user;
-    }
-
-    private void signed(String draft) {
+    private void signed(String draft) throws IOException {
         bothSign("y", draft + " --sign");
-    }
-
-    /** Ada runs the command, and Ben the one that it prints. */
-    private void bothSign(String answer, String command) {
-        Command.Result first = ada.attempt("echo " + answer + " | " + command);
-        assertThat(first.exit()).as(first.output()).isEqualTo(3);
-        String pull = found("holdpoint settings approve (\\d+)", first.output());
-        awaitComment(pull, "1 more signature");
-        assertThat(ben.type("echo " + answer + " | holdpoint settings approve " + pull))
-                .contains("is in force");
-    }
-
-    private String command(String pull, String start) {
-        awaitComment(pull, start);
-        return found("(" + start + "[^`\n]*)", String.join("\n", comments(pull)));
-    }
-
-    private void say(String pull, String text) {
-        asAda().post(REPOSITORY + "/issues/" + pull + "/comments", Map.of("body", text));
-    }
-
-    private String open(String branch, String file, String text) throws IOException {
-        ada.type("git checkout -q main && git pull -q");
-        Files.createDirectories(ada.checkout().resolve(file).getParent());
-        Files.writeString(ada.checkout().resolve(file), text);
-        return open(branch, "git add -A");
-    }
-
-    private String open(String branch, String edit) {
-        ada.type("git checkout -q main && git pull -q && git checkout -q -b " + branch + " && " + edit
-                + " && git commit -qm " + branch + " && git push -q origin " + branch);
-        return asAda().post(REPOSITORY + "/pulls", Map.of("head", branch, "base", "main", "title", branch))
-                .path("number")
-                .asText();
     }
 
     /** The new colleague approves. */
@@ -162,5 +86,26 @@ class SettingsJourneyTest extends OnEmptyCluster {
         awaitPlan(pull, plan);
         cleo.type(command(pull, "holdpoint approve"));
         awaitMerge(pull);
+    }
+
+    private void commentsHelpAndCancel() {
+        String removal = open("remove", "git rm -q live/dev/queue.tf");
+        awaitPlan(removal, "1 to destroy");
+        comment("ada", removal, "/holdpoint help");
+        awaitComment(removal, "/holdpoint why", "/holdpoint cancel");
+        comment("ada", removal, "/holdpoint cancel");
+        awaitComment(removal, "The change is withdrawn");
+    }
+
+    private String open(String branch, String file, String text) {
+        branch(branch);
+        write(file, text);
+        return open(branch);
+    }
+
+    private String open(String branch, String edit) {
+        branch(branch);
+        ada.type(edit);
+        return open(branch);
     }
 }

@@ -16,29 +16,30 @@ import org.junit.jupiter.api.Test;
  */
 class WebappJourneyTest extends OnWebapp {
     @Test
-    void six_commands_lead_to_the_first_applied_change_and_everyday_changes_follow() throws IOException {
+    void six_commands_lead_to_the_first_applied_change_and_the_database_is_guarded() throws IOException {
         onWebapp(() -> {
             SoftAssertions softly = new SoftAssertions();
-
             firstChange();
             softly.assertThat(typed)
                     .filteredOn(line -> line.startsWith("holdpoint "))
                     .hasSize(6);
             softly.assertThat(ada.type("holdpoint doctor")).contains("Nothing is broken.");
+            everydayChange(WebappChanges.DATABASE_REMOVAL, softly);
+            noSecretIsPublished(softly);
+            softly.assertAll();
+        });
+    }
 
+    @Test
+    void everyday_changes_are_reviewed_and_applied() throws IOException {
+        onWebapp(() -> {
+            SoftAssertions softly = new SoftAssertions();
+            firstChange();
             for (WebappChanges change : WebappChanges.values()) {
                 everydayChange(change, softly);
             }
+            noSecretIsPublished(softly);
 
-            ada.type("git fetch -q && git log -p --all >~/history");
-            published.append(Files.readString(ada.home().resolve("history")));
-            published.append(Files.readString(ada.home().resolve("holdpoint/settings/stacks/webapp.yaml")));
-            String variables = Files.readString(ada.checkout().resolve("terraform.tfvars"));
-            for (String secret : List.of("db_password", "session_key")) {
-                softly.assertThat(published.indexOf(found(secret + " *= \"(.*)\"", variables)))
-                        .as("%s is published", secret)
-                        .isNegative();
-            }
             // Her old state still names the database and the server, so a refresh shows what the mock AWS has now.
             softly.assertThat(
                             ada.type(
@@ -49,6 +50,18 @@ class WebappJourneyTest extends OnWebapp {
 
             newProgramWaitsForPermission();
         });
+    }
+
+    private void noSecretIsPublished(SoftAssertions softly) throws IOException {
+        ada.type("git fetch -q && git log -p --all >~/history");
+        published.append(Files.readString(ada.home().resolve("history")));
+        published.append(Files.readString(ada.home().resolve("holdpoint/settings/stacks/webapp.yaml")));
+        String variables = Files.readString(ada.checkout().resolve("terraform.tfvars"));
+        for (String secret : List.of("db_password", "session_key")) {
+            softly.assertThat(published.indexOf(found(secret + " *= \"(.*)\"", variables)))
+                    .as("%s is published", secret)
+                    .isNegative();
+        }
     }
 
     private void firstChange() throws IOException {

@@ -1,12 +1,9 @@
 package dev.holdpoint.e2e.path;
 
+import dev.holdpoint.e2e.cluster.PodProcesses;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** {@code kill -9}, as a machine or the kernel's memory killer does it. */
 final class Crash {
@@ -46,33 +43,6 @@ final class Crash {
 
     /** All processes of a pod's containers. */
     static List<ProcessHandle> processesOf(Pod pod) {
-        String uid = pod.getMetadata().getUid();
-        return ProcessHandle.allProcesses()
-                .filter(process -> belongs(process, uid))
-                .toList();
-    }
-
-    /** Its words, separated by blanks; empty when it ended meanwhile. */
-    static String commandLine(ProcessHandle process) {
-        return read(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
-                .orElse("")
-                .replace('\0', ' ');
-    }
-
-    /** The process that holds the pod's network open is the kubelet's, not the pod's. */
-    private static boolean belongs(ProcessHandle process, String podUid) {
-        Path proc = Path.of("/proc", Long.toString(process.pid()));
-        String cgroup = read(proc.resolve("cgroup")).orElse("");
-        return (cgroup.contains("pod" + podUid) || cgroup.contains("pod" + podUid.replace('-', '_')))
-                && !read(proc.resolve("comm")).orElse("").strip().equals("pause");
-    }
-
-    /** Empty for a process that ended meanwhile. */
-    private static Optional<String> read(Path file) {
-        try {
-            return Optional.of(Files.readString(file));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return PodProcesses.of(pod.getMetadata().getUid());
     }
 }

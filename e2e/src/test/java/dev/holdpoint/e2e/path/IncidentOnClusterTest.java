@@ -2,7 +2,6 @@ package dev.holdpoint.e2e.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.EffectName;
@@ -26,8 +25,6 @@ import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -36,8 +33,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * lose it. Real pods, the real provider, and Terraform where this machine has it, else OpenTofu; the fake AWS itself says what is still there.
  */
 @TestMethodOrder(OrderAnnotation.class)
-@Execution(CONCURRENT)
-@ResourceLock("aside")
 final class IncidentOnClusterTest {
     private static final String ESTATE = "open-the-company";
 

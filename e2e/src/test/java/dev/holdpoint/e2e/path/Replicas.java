@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.e2e.cluster.PodProcesses;
 import dev.holdpoint.e2e.install.Release;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -87,7 +88,7 @@ record Replicas(TestInstallation place) {
                 .as(role + " never restarted")
                 .allMatch(it -> it.getRestartCount() == 0);
         ProcessHandle process = Crash.processesOf(pod).stream()
-                .filter(it -> Crash.commandLine(it).strip().endsWith(" " + role))
+                .filter(it -> PodProcesses.commandLine(it).strip().endsWith(" " + role))
                 .findFirst()
                 .orElseThrow();
         return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")).stream()

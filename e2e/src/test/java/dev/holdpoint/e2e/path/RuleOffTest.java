@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** A rule of the API server is switched off under a change that people then approve: canary, roles and pods are all real. */
-@AtThePlace(aside = true)
+@AtThePlace
 final class RuleOffTest {
     private static final String NAME = "while-a-rule-is-off";
     private static final Pattern ASKED = Pattern.compile("BreakGlass for ([0-9a-f]{32})");

@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.e2e.cluster.PodProcesses;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunLabels;
@@ -150,7 +151,7 @@ final class RunPod {
 
     private List<ProcessHandle> processes(Predicate<String> commandLine) {
         return Crash.processesOf(pod).stream()
-                .filter(process -> commandLine.test(Crash.commandLine(process)))
+                .filter(process -> commandLine.test(PodProcesses.commandLine(process)))
                 .toList();
     }
 

@@ -1,19 +1,23 @@
 package dev.holdpoint.e2e.suites;
 
+import java.util.Set;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
-/** Keeps the tests of the suite that the POM selects. The others are removed at discovery, so they do not count as skipped. */
+/** Keeps the tests of the run or suite that the POM selects. The others are removed at discovery, so they do not count as skipped. */
 public final class SuiteFilter implements PostDiscoveryFilter {
     private final String suite;
     private final SuiteList list;
+    private final Set<String> passed;
 
     public SuiteFilter() {
-        this(System.getProperty("e2e.suite", ""));
+        this(System.getProperty("e2e.suite", ""), new PassedTests().read());
     }
 
-    SuiteFilter(String suite) {
+    /** @param passed the tests that a resumed run leaves out */
+    SuiteFilter(String suite, Set<String> passed) {
+        this.passed = passed;
         this.suite = suite;
         this.list = suite.isEmpty() ? SuiteList.parse("") : SuiteList.read();
     }
@@ -24,7 +28,7 @@ public final class SuiteFilter implements PostDiscoveryFilter {
                 || descriptor
                         .getSource()
                         .flatMap(TestMethod::of)
-                        .map(test -> list.runs(suite, test))
+                        .map(test -> list.runs(suite, test) && !passed.contains(PassedTests.key(test)))
                         .orElse(true));
     }
 }

@@ -11,12 +11,25 @@ import java.util.regex.Pattern;
 record SuiteList(List<Entry> entries) {
     static final Path ROOT = Path.of(System.getProperty("holdpoint.root", "."));
     static final List<String> DEFAULT_RUN = List.of("fast", "default");
+    static final List<String> CI = List.of("fast", "default", "integration");
+    static final List<String> RUNS =
+            List.of("fast", "default", "integration", "release", "exhaustive", "+exhaustive", "manual");
 
     /** From the smallest dependency to the largest. */
     static final List<String> NEEDS =
             List.of("nothing", "tools", "engine", "mock-cloud", "gitea", "api-server", "pods");
 
-    record Entry(String suite, String needs, Pattern pattern) {
+    record Entry(String run, List<String> suites, String needs, Pattern pattern) {
+        boolean repeats() {
+            return run.startsWith("+");
+        }
+
+        /** A suite is named "release" too, so the long runs are selected as {@code release-run} and {@code exhaustive-run}. */
+        boolean isIn(String selection) {
+            return suites.contains(selection)
+                    || selection.equals(CI.contains(run) ? run : run.replace("+", "") + "-run");
+        }
+
         boolean matches(TestMethod test) {
             return pattern.matcher(test.name()).matches();
         }
@@ -30,27 +43,28 @@ record SuiteList(List<Entry> entries) {
         List<Entry> entries = new ArrayList<>();
         text.lines().filter(line -> !line.isBlank() && !line.startsWith("#")).forEach(line -> {
             List<String> words = List.of(line.strip().split("\\s+"));
-            if (words.size() < 3 || !NEEDS.contains(words.get(1))) {
-                throw new IllegalArgumentException(
-                        "e2e/suites.txt: expected a suite, one of " + NEEDS + " and patterns, found: " + line);
+            if (words.size() < 4 || !RUNS.contains(words.get(0)) || !NEEDS.contains(words.get(2))) {
+                throw new IllegalArgumentException("e2e/suites.txt: expected one of " + RUNS + ", a suite, one of "
+                        + NEEDS + " and patterns, found: " + line);
             }
-            for (String glob : words.subList(2, words.size())) {
+            for (String glob : words.subList(3, words.size())) {
                 String regex = (glob.contains("#") ? glob : glob + "#*").replace("*", "[^#]*");
-                entries.add(new Entry(words.get(0), words.get(1), Pattern.compile(regex)));
+                entries.add(new Entry(
+                        words.get(0), List.of(words.get(1).split(",")), words.get(2), Pattern.compile(regex)));
             }
         });
         return new SuiteList(entries);
     }
 
-    /** The entry that assigns the test to its one suite. */
+    /** The entry that assigns the test to its one run. */
     Optional<Entry> entryOf(TestMethod test) {
         return entries.stream()
-                .filter(entry -> !entry.suite().startsWith("+") && entry.matches(test))
+                .filter(entry -> !entry.repeats() && entry.matches(test))
                 .findFirst();
     }
 
-    boolean runs(String suite, TestMethod test) {
-        return entryOf(test).filter(entry -> entry.suite().equals(suite)).isPresent()
-                || entries.stream().anyMatch(entry -> entry.suite().equals("+" + suite) && entry.matches(test));
+    boolean runs(String selection, TestMethod test) {
+        return entryOf(test).filter(entry -> entry.isIn(selection)).isPresent()
+                || entries.stream().anyMatch(entry -> entry.repeats() && entry.isIn(selection) && entry.matches(test));
     }
 }

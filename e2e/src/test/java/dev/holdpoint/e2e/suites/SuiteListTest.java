@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ class SuiteListTest {
     /** Collects in a filter, because the finished plan omits the methods of a parameterized class. */
     private static List<TestMethod> discover(String suite) {
         List<TestMethod> found = new ArrayList<>();
-        SuiteFilter filter = new SuiteFilter(suite);
+        SuiteFilter filter = new SuiteFilter(suite, Set.of());
         PostDiscoveryFilter collector = test -> {
             FilterResult result = filter.apply(test);
             if (result.included()) {
@@ -63,18 +64,15 @@ class SuiteListTest {
                 SuiteList.ROOT.resolve("e2e/target/suites.tsv"),
                 ALL.stream()
                         .flatMap(test -> LIST.entryOf(test).stream()
-                                .map(entry -> entry.suite() + "\t" + entry.needs() + "\t" + test.name() + "\n"))
+                                .map(entry -> entry.run() + "\t" + entry.needs() + "\t" + test.name() + "\n"))
                         .sorted()
                         .collect(Collectors.joining()));
     }
 
     /** Otherwise a renamed test would silently leave CI. */
     @Test
-    void every_pattern_of_the_default_run_matches_a_test() {
-        assertThat(LIST.entries())
-                .filteredOn(entry -> SuiteList.DEFAULT_RUN.contains(entry.suite())
-                        || entry.suite().equals("integration"))
-                .allMatch(entry -> ALL.stream().anyMatch(entry::matches));
+    void every_pattern_matches_a_test() {
+        assertThat(LIST.entries()).allMatch(entry -> ALL.stream().anyMatch(entry::matches));
     }
 
     @Test
@@ -82,18 +80,65 @@ class SuiteListTest {
         assertThat(discover("default"))
                 .extracting(test -> test.type().getSimpleName())
                 .contains("ApiProfileTest", "MainPathTest")
-                .doesNotContain("SuiteListTest", "FirstPullRequestTest", "MutantsTest");
+                .doesNotContain("SuiteListTest", "FirstChangeTest", "MutantsTest");
         assertThat(discover("integration"))
                 .noneMatch(SuiteListTest::runsByDefault)
                 .extracting(test -> test.type().getSimpleName())
-                .contains("ForgedPlanTest", "KubeStateStoreTest", "FirstPullRequestTest")
+                .contains("ForgedPlanTest", "KubeStateStoreTest", "FirstChangeTest")
                 .doesNotContain("StaticProfileTest", "MutantsTest", "StackInputsRunTest");
+    }
+
+    @Test
+    void every_journey_has_a_test_in_ci() {
+        assertThat(ALL.stream()
+                        .filter(test -> test.name().startsWith("journey/"))
+                        .collect(Collectors.groupingBy(TestMethod::type)))
+                .isNotEmpty()
+                .allSatisfy((journey, tests) -> assertThat(tests).anyMatch(test -> LIST.runs("integration", test)));
+    }
+
+    @Test
+    void every_case_of_every_forge_contract_runs_in_ci_on_some_forge() {
+        assertThat(ALL.stream()
+                        .filter(test ->
+                                test.method().getDeclaringClass().getName().matches(".*\\.forge\\.\\w+Contract"))
+                        .collect(Collectors.groupingBy(TestMethod::method)))
+                .isNotEmpty()
+                .allSatisfy((method, tests) -> assertThat(tests).anyMatch(test -> LIST.runs("integration", test)));
+    }
+
+    @Test
+    void ci_installs_on_pods_only_once() {
+        assertThat(ALL)
+                .filteredOn(test -> LIST.entryOf(test)
+                        .filter(entry -> SuiteList.CI.contains(entry.run())
+                                && entry.needs().equals("pods"))
+                        .isPresent())
+                .extracting(TestMethod::name)
+                .allMatch(name -> name.startsWith("journey/") || name.startsWith("cluster/"));
+    }
+
+    /** The nightly workflow runs the suites, so a test outside CI that had none would never run there. */
+    @Test
+    void the_released_suites_select_tests_and_cover_the_long_runs() {
+        List<String> released = List.of("""
+                default admission agents aws cdk corpus crash-apply crash-apply-pod crash-plan crash-repeated demo
+                engines fuzz git-accidents gitea gitea-approval gitea-stacks github gitlab incidents install integration
+                maintenance mutants mutants-other network-policies observe old-kubernetes on-call pods pods-adopt
+                pods-approval pods-downloads pods-failures pods-incidents pods-settings pods-stacks providers recovery
+                release settings static-profile team tools upgrade webapp
+                """.strip().split("\\s+"));
+
+        assertThat(released).allMatch(suite -> ALL.stream().anyMatch(test -> LIST.runs(suite, test)));
+        assertThat(LIST.entries())
+                .filteredOn(entry -> entry.isIn("release-run") || entry.isIn("exhaustive-run"))
+                .noneMatch(entry -> entry.suites().contains("-"));
     }
 
     @Test
     void the_default_run_needs_no_root() {
         assertThat(LIST.entries())
-                .filteredOn(entry -> SuiteList.DEFAULT_RUN.contains(entry.suite()))
+                .filteredOn(entry -> SuiteList.DEFAULT_RUN.contains(entry.run()))
                 .noneMatch(entry -> entry.needs().equals("pods"));
     }
 
@@ -115,7 +160,9 @@ class SuiteListTest {
         assertThat(ALL)
                 .filteredOn(test -> test.name().startsWith("attacks/RulesTakenAwayTest#"))
                 .isNotEmpty()
-                .allMatch(test -> LIST.runs("integration", test) && LIST.runs("admission", test));
+                .allMatch(test -> LIST.runs("integration", test)
+                        && LIST.runs("admission", test)
+                        && LIST.runs("exhaustive-run", test));
     }
 
     @Test
@@ -128,6 +175,8 @@ class SuiteListTest {
                 "ClusterExtension",
                 "api-server",
                 "PathExtension",
+                "pods",
+                "InstallationExtension",
                 "pods");
         for (TestMethod test : ALL) {
             LIST.entryOf(test)

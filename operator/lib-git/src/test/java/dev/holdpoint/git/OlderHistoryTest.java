@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A role's shallow copy gives the answers of a full clone, whatever the server supports. */
 @Tag("slow")
+@Tag("release")
 class OlderHistoryTest {
     private static final RefScope ROLE = RefScope.ofRole("main");
     private static final String AGENT = "refs/heads/agents/old";

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An SSH remote that is not itself, does not know us, or is not well: each failure says who must act. */
 @Tag("slow")
+@Tag("release")
 class SshRemoteTest {
     private static final GitRemote.Limits HASTY = new GitRemote.Limits(
             Duration.ofSeconds(1), Duration.ofSeconds(2), 1 << 16, 1 << 20, 9, GitRemote.Guests.USUAL);

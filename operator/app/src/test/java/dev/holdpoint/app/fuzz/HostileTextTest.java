@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whoever writes a plan chooses its texts and how many things are in it; nobody waits for the verdict for hours because of that. */
 @Tag("slow")
+@Tag("release")
 @Tag("sampled")
 class HostileTextTest {
     private static final int LONG = 60_000;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Verdict and review take time by the length of a plan, whichever place of it is the long one. */
 @Tag("slow")
+@Tag("release")
 class SwollenPlansTest {
     /** What compares each with each takes many seconds at this size, and nothing else does. */
     private static final int BYTES = 200_000;

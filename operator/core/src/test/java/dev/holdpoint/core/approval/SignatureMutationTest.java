@@ -23,6 +23,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** No byte of a valid signature can be changed so that it still verifies, and no input makes a reader throw. */
 @Tag("slow")
+@Tag("release")
 class SignatureMutationTest {
 
     private static final byte[] MESSAGE = "the message".getBytes(UTF_8);

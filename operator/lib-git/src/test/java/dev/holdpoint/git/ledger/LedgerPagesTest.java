@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An agent in a loop makes a ledger that is larger than a role's memory, and has more files than one comparison tells. */
 @Tag("slow")
+@Tag("release")
 class LedgerPagesTest {
     private static final int REFUSALS = 300;
     private static final int REVIEW = 4096;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** What we read out of a text is what the engines' own parser reads out of it, or we refuse the text. */
 @Tag("slow")
+@Tag("release")
 @Tag("sampled")
 final class HclAgainstOracleTest {
     private static final int MUTATIONS = Boolean.getBoolean("holdpoint.full") ? 400_000 : FuzzBudget.tries(12_000);

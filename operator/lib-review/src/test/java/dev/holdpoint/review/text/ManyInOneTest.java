@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * these take from minutes to hours; so no test looks at a clock.
  */
 @Tag("slow")
+@Tag("release")
 class ManyInOneTest {
     private static final int STATEMENTS = 10_000;
     private static final int WORDS = 60_000;

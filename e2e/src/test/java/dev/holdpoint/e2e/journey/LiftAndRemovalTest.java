@@ -1,0 +1,66 @@
+package dev.holdpoint.e2e.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.Test;
+
+/** A guarded resource is destroyed in two decisions: the signers lift the guard, and two people approve the critical plan. */
+class LiftAndRemovalTest extends OnSharedInstallation {
+    private static final String QUEUE = "terraform_data.queue";
+
+    @Test
+    void a_guarded_resource_is_destroyed_only_after_its_lift() throws IOException {
+        takeStacks("lift");
+        write(folder + "/dev/queue.tf", resource("queue", "orders"));
+        apply(open("Add the queue"), "3 to add");
+        addGuard();
+        ageTheKeys();
+
+        branch(folder + "-removal");
+        ada.type("git rm -q " + folder + "/dev/queue.tf");
+        String removal = open("Remove the queue");
+        assertThat(awaitComment(removal, "**Refused**", folder + "-queue")).doesNotContain("holdpoint approve");
+        String lift = command(removal, "holdpoint guard lift");
+        bothSign(QUEUE, lift);
+        assertThat(ada.type(lift)).contains("The lift is in force");
+        assertThat(ada.type("holdpoint state show " + stack)).contains(QUEUE);
+
+        comment("ada", removal, "/holdpoint plan");
+        apply(removal, "Waiting for approval", "tier critical", "2 people must approve", "1 to destroy");
+
+        assertThat(ada.type("holdpoint state show " + stack))
+                .contains("terraform_data.api")
+                .doesNotContain(QUEUE);
+        assertThat(verifyLedger()).contains("order 2 of " + stack);
+    }
+
+    private void addGuard() throws IOException {
+        branch(folder + "-guard");
+        write(".holdpoint/settings/guards/" + folder + "-queue.yaml", """
+                apiVersion: holdpoint.dev/v1alpha1
+                kind: DeletionGuard
+                metadata: {name: %s-queue}
+                spec:
+                  version: 1
+                  stack: %s
+                  addresses: [%s]
+                """.formatted(folder, stack, QUEUE));
+        bothSign("y", command(open("Guard the queue"), "holdpoint settings approve"));
+    }
+
+    /** A key approves critical plans only when it is a day old. */
+    private void ageTheKeys() throws IOException {
+        branch(folder + "-keys");
+        String roster = ".holdpoint/settings/10-roster.yaml";
+        Instant added = Instant.now().minus(Duration.ofDays(2)).truncatedTo(ChronoUnit.SECONDS);
+        write(
+                roster,
+                Files.readString(ada.checkout().resolve(roster)).replaceAll("added: .*", "added: \"" + added + "\""));
+        bothSign("y", command(open("Date the keys"), "holdpoint settings approve"));
+    }
+}

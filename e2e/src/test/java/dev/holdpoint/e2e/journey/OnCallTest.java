@@ -1,0 +1,199 @@
+package dev.holdpoint.e2e.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.e2e.cluster.PodProcesses;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What a person on call does on pods and Gitea: stop an apply, pause applies, and recover from a lost apply pod or role. */
+class OnCallTest extends OnSharedInstallation {
+
+    private static final String SLOW = "resource \"time_sleep\" \"fourth\" {\n  create_duration = \"25s\"\n}\n";
+    private static final String THREE = """
+
+            resource "terraform_data" "first" {}
+
+            resource "time_sleep" "second" {
+              depends_on      = [terraform_data.first]
+              create_duration = "45s"
+            }
+
+            resource "terraform_data" "third" {
+              depends_on = [time_sleep.second]
+            }
+            """;
+
+    @Test
+    void an_apply_is_stopped_and_finished_after_a_pause() throws IOException {
+        takeStacks("stop");
+        String pull = anAgentCannotStopItsApplyAndAPersonCan();
+        theRestWaitsForTheEndOfAPause(pull);
+
+        verifyLedger();
+        assertThat(ada.type("holdpoint status " + pull)).contains("Time: prepare");
+        assertThat(ada.type("holdpoint logs " + pull)).contains("time_sleep.second");
+    }
+
+    @Test
+    void an_apply_outlasts_a_killed_operator() throws IOException {
+        anApplyOutlasts("operator");
+    }
+
+    @Test
+    void an_apply_outlasts_a_killed_attestor() throws IOException {
+        anApplyOutlasts("attestor");
+    }
+
+    @Test
+    void a_hung_engine_is_killed_and_a_lost_pod_is_recovered() throws IOException {
+        takeStacks("kill");
+        edit(file, "{}", "{}\n\n" + resource("api", "v1"));
+        apply(propose("First state"), "2 to add");
+        branch(folder + "-hung");
+        aLostPodIsShownAndItsCommandsLeadToTheNextApply(aHungEngineIsKilled());
+
+        verifyLedger();
+        assertThat(ada.type("holdpoint doctor --stack " + stack)).contains("DNS");
+    }
+
+    private void anApplyOutlasts(String role) throws IOException {
+        takeStacks("kill");
+        String pull = propose("A slow step", SLOW);
+        review(pull, "2 to add");
+        awaitComment(pull, "**Applying**", "In progress", "time_sleep.fourth");
+
+        processes("holdpoint-system", "app.kubernetes.io/name=" + role).forEach(ProcessHandle::destroyForcibly);
+
+        awaitMerge(pull);
+        awaitComment(pull, "**Applied**");
+        assertThat(state("fence")).as("how often the lock was taken").isEqualTo("1");
+        assertThat(state("lock")).isEmpty();
+        assertThat(ada.type("holdpoint state show " + stack)).containsOnlyOnce("time_sleep.fourth");
+        assertThat(verifyLedger()).contains("order 1 of " + stack).doesNotContain("order 2 of " + stack);
+        admin.run("rollout", "status", "deployment/" + role, "-n", "holdpoint-system");
+    }
+
+    private String anAgentCannotStopItsApplyAndAPersonCan() throws IOException {
+        String pull = propose("Three steps", THREE);
+        review(pull, "4 to add");
+        awaitComment(pull, "**Applying**", "In progress", "time_sleep.second", "/holdpoint stop");
+        assertThat(admin.attempt("delete", "pod", "--all", "-n", "holdpoint-runs-apply", "--wait=false")
+                        .output())
+                .contains("/holdpoint stop");
+        // Like an agent's, this account belongs to no person on the roster.
+        gitea.admin().post(REPOSITORY + "/issues/" + pull + "/comments", Map.of("body", "/holdpoint stop"));
+        ada.type("ssh-keygen -q -t ed25519 -N '' -f ~/agent-key-" + folder);
+        assertThat(ada.attempt("holdpoint pause --as ada --key ~/agent-key-" + folder)
+                        .output())
+                .contains("not on the roster");
+
+        // Ada owns the agent, so she may not approve its change, but she may stop it.
+        comment("ada", pull, "/holdpoint stop");
+
+        awaitComment(
+                pull,
+                "**Stopped**",
+                "ada stopped the apply",
+                "**Applied (2)**",
+                "**Not started (1)**",
+                "/holdpoint plan");
+        awaitComment(pull, "Stopping the apply");
+        await(
+                "the lock is free",
+                () -> ada.attempt("holdpoint state unlock " + stack).output().contains("is not locked"));
+        assertThat(ada.type("holdpoint state show " + stack))
+                .contains("terraform_data.first")
+                .doesNotContain("terraform_data.third");
+        return pull;
+    }
+
+    private void theRestWaitsForTheEndOfAPause(String pull) {
+        String resume =
+                found("To continue, run: (.*)", ada.type("holdpoint pause " + stack + " --reason 'Looking into it'"));
+        comment("ben", pull, "/holdpoint plan");
+        review(pull, "2 to add");
+        awaitComment(pull, "applies are paused", "Looking into it");
+        ada.type(resume);
+        awaitMerge(pull);
+    }
+
+    private String aHungEngineIsKilled() throws IOException {
+        String pull = propose("One more step", SLOW);
+        review(pull, "1 to add");
+        awaitComment(pull, "**Applying**", "In progress", "time_sleep.fourth");
+        ProcessHandle engine = applyPod().stream()
+                .filter(it -> it.info()
+                        .commandLine()
+                        .filter(line -> line.contains(" apply ") && !line.contains("java"))
+                        .isPresent())
+                .findFirst()
+                .orElseThrow();
+        Command.of("sh", "-c", "kill -STOP " + engine.pid()).run();
+
+        String kill = found(
+                "To kill the engine, run: (.*)",
+                ada.attempt("holdpoint stop " + pull + " --timeout 20").output());
+        awaitComment(pull, "**Stopping**", "--kill");
+        assertThat(ada.type("echo y | " + kill)).contains("ended as Failed");
+        awaitComment(pull, "**Stopped**", "ada killed the engine", "time_sleep.fourth", "/holdpoint plan");
+        return pull;
+    }
+
+    private void aLostPodIsShownAndItsCommandsLeadToTheNextApply(String pull) {
+        comment("ben", pull, "/holdpoint plan");
+        review(pull, "1 to add");
+        awaitComment(pull, "**Applying**", "In progress", "time_sleep.fourth");
+        applyPod().forEach(ProcessHandle::destroyForcibly);
+
+        String unlock = found(
+                "(holdpoint state unlock " + stack + " --fence \\d+)",
+                awaitComment(pull, "Apply pod lost", "result unknown"));
+        for (String person : List.of("ada", "ben")) {
+            ada.attempt(unlock + " --kubeconfig "
+                    + site.cluster().kubeconfig(ClientIdentity.of(person, "holdpoint-breakglass")));
+        }
+        awaitComment(pull, "**Failed**", "/holdpoint plan");
+        comment("ben", pull, "/holdpoint plan");
+        review(pull, "1 to add");
+        awaitMerge(pull);
+    }
+
+    private List<ProcessHandle> applyPod() {
+        return processes("holdpoint-runs-apply", "job-name");
+    }
+
+    private List<ProcessHandle> processes(String namespace, String label) {
+        String uids = admin.run(
+                        "get",
+                        "pod",
+                        "-n",
+                        namespace,
+                        "-l",
+                        label,
+                        "-o",
+                        "jsonpath={.items[?(@.status.phase=='Running')].metadata.uid}")
+                .strip();
+        assertThat(uids).as("running pods in " + namespace).isNotEmpty();
+        List<ProcessHandle> found = Stream.of(uids.split(" "))
+                .flatMap(uid -> PodProcesses.of(uid).stream())
+                .toList();
+        assertThat(found).isNotEmpty();
+        return found;
+    }
+
+    private String propose(String title, String resources) {
+        write(folder + "/dev/steps.tf", resources);
+        return propose(title);
+    }
+
+    private void review(String pull, String plan) {
+        awaitPlan(pull, "**Waiting for approval", plan);
+        clickApprove(pull, "ben", "cleo");
+    }
+}

@@ -1,0 +1,34 @@
+package dev.holdpoint.e2e.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.e2e.install.NewUser;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** A colleague and a stack are added by pull request, without a kubeconfig. */
+class SettingsPullRequestTest extends OnSharedInstallation {
+    @Test
+    void a_new_approver_approves_the_first_change_of_a_new_stack() throws IOException {
+        NewUser installer = ada;
+        ada = new NewUser(ada.home(), ben.kubeconfig(), ada.authority());
+        String login = installation.unused("dora");
+        NewUser dora = site.colleague(login);
+        folder = installation.unused("jobs");
+        branch(folder);
+        bothSign("y", "holdpoint roster add " + login + " --sign");
+
+        branch(folder);
+        write(folder + "/dev/main.tf", resource("queue", "orders"));
+        String pull = open("Add the jobs");
+        bothSign("y", command(pull, "holdpoint stack add") + " --sign");
+        awaitPlan(pull, "1 to add");
+        dora.type(command(pull, "holdpoint approve"));
+        awaitMerge(pull);
+
+        assertThat(ada.type("echo y | holdpoint roster remove " + login + " --sign"))
+                .contains(login + " leaves the roster", "is in force");
+        assertThat(installer.type("holdpoint install ~/holdpoint")).contains("0 settings applied", "stays at version");
+        assertThat(verifyLedger()).contains(login, "order 1 of " + folder + "-dev");
+    }
+}
