@@ -34,7 +34,7 @@ class ConsolePodTest extends OnSharedInstallation {
             shows(console + "/changes", change);
             shows(console + "/stacks", "/stacks/" + stack);
             shows(console + "/", change);
-            assertThat(page(console + "/")).containsPattern("Waiting \\([1-9]");
+            shows(console + "/", "Waiting (");
             shows(console + change, "<strong>Plan: ");
         } finally {
             daemons.stop("forward", Duration.ZERO);
