@@ -29,8 +29,7 @@ final class VoteReport {
         }
         if (seen.snapshot().basis().stale().isPresent()) {
             // An outdated round derives another review, for which no approval counts. The last count stays, because it
-            // tells
-            // retention which plans to keep, and the operator whom not to ask again.
+            // tells retention which plans to keep, and the operator whom not to ask again.
             return;
         }
         VoteCount count = seen.votes().get().votes();
