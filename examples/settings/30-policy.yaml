@@ -5,7 +5,7 @@ metadata:
 spec:
   version: 1
   # Harmless moves and imports, large removals and repairs can be approved.
-  maintenance: true
+  edition: 2
   # Without tiers the defaults apply: one approval for tiers low and normal; two for tier high, one of them a signed tag.
   releases:
     - image: ${image}

@@ -12,6 +12,8 @@ import java.util.List;
 /** Tiers, quorums and limits. A signed document; several combine as union of denials and maximum of minima. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class PolicySpec {
+    public static final int LATEST_EDITION = 2;
+
     @Required
     @Min(1)
     @Max(1000000000)
@@ -27,6 +29,13 @@ public final class PolicySpec {
             "The installation for which this version is signed. Required by pull request, so that signatures for another installation do not count; the CLI sets it.")
     public String rosterPin;
 
+    @Min(1)
+    @Max(LATEST_EDITION)
+    @JsonPropertyDescription(
+            "Turns on the behaviour of newer releases that loosens a setting. A stack has the lowest edition of its policies."
+                    + " Default: 1. See docs/policy/policies-and-guards.md.")
+    public Integer edition;
+
     @Size(max = 5)
     @JsonPropertyDescription("Required approvals per tier. Tiers that are not listed keep their default.")
     public List<TierRule> tiers;
@@ -38,7 +47,7 @@ public final class PolicySpec {
 
     @JsonPropertyDescription(
             "Lets people approve harmless moves and imports, large removals and repairs, and lift a guard without a backup."
-                    + " Every policy of the stack must set it. See docs/changes/remove-move-and-repair.md.")
+                    + " Every policy of the stack must have it. Default: true from edition 2. See docs/changes/remove-move-and-repair.md.")
     public Boolean maintenance;
 
     @JsonPropertyDescription("Limits on how much one plan may destroy.")

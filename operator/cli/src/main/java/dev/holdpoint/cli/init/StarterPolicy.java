@@ -33,8 +33,8 @@ record StarterPolicy(int highApprovals) {
     - {tier: High, approvals: %2$s, signedTags: 1, touch: NotRequired}
     # touch: Required demands an approval by a FIDO2 key with a PIN (ssh-keygen -t ed25519-sk -O verify-required).
     - {tier: Critical, approvals: %2$s, signedTags: 1, touch: NotRequired}
-    # Harmless moves and imports, large removals and repairs can be approved (docs/changes/remove-move-and-repair.md).
-    maintenance: true
+    # The behaviour of this release, such as moves and repairs that people can approve (docs/policy/policies-and-guards.md#editions).
+    edition: 2
     # Deletes old state versions from etcd; final ones only if they have a copy off the cluster (docs/operate/state-versions.md).
     stateRetention: {keepVersions: 20, keepDays: 90, keepIntermediateHours: 24}
   """.formatted(name, highApprovals);

@@ -22,6 +22,7 @@ import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.CatalogAddend;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.check.AutoApprovalRule;
+import dev.holdpoint.core.verdict.input.Edition;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.core.verdict.input.PlanIdentity;
@@ -30,6 +31,7 @@ import dev.holdpoint.ports.RunVariables;
 import dev.holdpoint.review.scan.StackPermits;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,6 +62,7 @@ public final class EffectivePolicies {
                         permits(stack.map(StackPermits::of)),
                         catalog(catalog, policies).readingOnce())
                 .withMaintenance(allowMaintenance(policies))
+                .withEdition(edition(policies))
                 .living(stack.map(spec -> orEmpty(spec.gate)).orElse(List.of()))
                 .plannedAs(stack.map(spec -> spec.cloud)
                         .map(EffectivePolicies::planIdentity)
@@ -69,7 +72,18 @@ public final class EffectivePolicies {
 
     /** The option loosens a policy, so it applies only if all of them have it. */
     public static boolean allowMaintenance(List<PolicySpec> policies) {
-        return !policies.isEmpty() && policies.stream().allMatch(policy -> Boolean.TRUE.equals(policy.maintenance));
+        return !policies.isEmpty()
+                && policies.stream()
+                        .allMatch(policy -> Objects.requireNonNullElse(
+                                policy.maintenance, Edition.of(policy.edition).includes(Edition.SECOND)));
+    }
+
+    /** A stack has the lowest edition of its policies. */
+    public static Edition edition(List<PolicySpec> policies) {
+        return policies.stream()
+                .map(policy -> Edition.of(policy.edition))
+                .min(Comparator.naturalOrder())
+                .orElse(Edition.FIRST);
     }
 
     private static PlanIdentity planIdentity(CloudSpec cloud) {

@@ -21,6 +21,7 @@ public final class MinimumQuorum {
             floor.massDestroy = stack.floor.massDestroy;
             return List.of(floor);
         }
+        floor.edition = PolicySpec.LATEST_EDITION;
         // No policy can loosen a limit that the floor states.
         floor.maintenance = stack.floor.massDestroy == null;
         // A policy that does not speak of it has the usual limit; a floor beside one that does not has none of its own.

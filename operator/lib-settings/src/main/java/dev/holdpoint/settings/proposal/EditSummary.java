@@ -31,6 +31,7 @@ public record EditSummary(List<String> changes, List<String> looser) {
                             "tiers",
                             "floor",
                             "policies",
+                            "edition",
                             "keepApprovals",
                             "standing",
                             "forgeReviews",

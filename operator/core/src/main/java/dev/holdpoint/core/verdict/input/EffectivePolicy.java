@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param disposable the last day on which the stack counts as disposable; empty if it never did, or no longer does
  * @param recovery empty unless the stack lets Holdpoint check recovery points
  * @param maintenance whether every policy has that option
+ * @param edition the lowest of the policies
  */
 public record EffectivePolicy(
         boolean production,
@@ -33,7 +34,8 @@ public record EffectivePolicy(
         Optional<LocalDate> disposable,
         Optional<RecoveryTerms> recovery,
         PlanIdentity planIdentity,
-        boolean maintenance) {
+        boolean maintenance,
+        Edition edition) {
     public EffectivePolicy {
         guards = List.copyOf(guards);
         gate = List.copyOf(gate);
@@ -53,7 +55,8 @@ public record EffectivePolicy(
                 Optional.empty(),
                 Optional.empty(),
                 PlanIdentity.UNKNOWN,
-                false);
+                false,
+                Edition.FIRST);
     }
 
     /** With the stack's opt-in to recovery points. */
@@ -69,7 +72,8 @@ public record EffectivePolicy(
                 disposable,
                 terms,
                 planIdentity,
-                maintenance);
+                maintenance,
+                edition);
     }
 
     public EffectivePolicy withMaintenance(boolean allowed) {
@@ -84,7 +88,24 @@ public record EffectivePolicy(
                 disposable,
                 recovery,
                 planIdentity,
-                allowed);
+                allowed,
+                edition);
+    }
+
+    public EffectivePolicy withEdition(Edition lowest) {
+        return new EffectivePolicy(
+                production,
+                guards,
+                massDestroy,
+                permits,
+                catalog,
+                gate,
+                closed,
+                disposable,
+                recovery,
+                planIdentity,
+                maintenance,
+                lowest);
     }
 
     /** With the identity of the stack's plan runs. */
@@ -100,7 +121,8 @@ public record EffectivePolicy(
                 disposable,
                 recovery,
                 identity,
-                maintenance);
+                maintenance,
+                edition);
     }
 
     /** With what the gate lives on. */
@@ -116,7 +138,8 @@ public record EffectivePolicy(
                 disposable,
                 recovery,
                 planIdentity,
-                maintenance);
+                maintenance,
+                edition);
     }
 
     /** At a moment at which nothing may be applied, for this reason. */
@@ -132,7 +155,8 @@ public record EffectivePolicy(
                 disposable,
                 recovery,
                 planIdentity,
-                maintenance);
+                maintenance,
+                edition);
     }
 
     /** With what the platform said of the stack's end, where that counts today. */
@@ -148,7 +172,8 @@ public record EffectivePolicy(
                 until,
                 recovery,
                 planIdentity,
-                maintenance);
+                maintenance,
+                edition);
     }
 
     /** With these guards lifted, by name: for which addresses, and how. */
@@ -167,7 +192,8 @@ public record EffectivePolicy(
                 disposable,
                 recovery,
                 planIdentity,
-                maintenance);
+                maintenance,
+                edition);
     }
 
     /**
