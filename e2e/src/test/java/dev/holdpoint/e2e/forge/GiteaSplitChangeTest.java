@@ -99,13 +99,16 @@ class GiteaSplitChangeTest extends OnSeveralStacks {
         request("tags", pushed());
         awaitReviews(branch(), 1, STACKS);
 
-        dora.commit("app/other.tf", "").push(PUSHED);
+        dora.commit("new-root/other.tf", "").push(PUSHED);
         stacks.workUntil(
                 "the refusal",
                 () -> parent().phase == Phase.Refused
                         && Set.copyOf(phases(1).values()).equals(Set.of(Phase.Withdrawn)));
         stacks.work();
-        assertThat(hosted.comments(number)).singleElement().asString().contains("Refused", "edit-outside-stack");
+        assertThat(hosted.comments(number))
+                .singleElement()
+                .asString()
+                .contains("Refused", "edit-outside-stack", "holdpoint stack add");
 
         dora.git("reset", "-q", "--hard", "HEAD~");
         dora.commit(MODULE, module("payments", "10.0.0.0/24")).forcePush(PUSHED);

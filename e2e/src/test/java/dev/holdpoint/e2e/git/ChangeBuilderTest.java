@@ -8,6 +8,8 @@ import static dev.holdpoint.e2e.git.GitChanges.replacing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.api.BranchStatus;
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackSpec;
@@ -23,6 +25,7 @@ import dev.holdpoint.reconcile.commits.ChangeBuilder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,6 +100,60 @@ class ChangeBuilderTest {
         assertThat(repository.file(commit, "infra/shop/main.tf").orElseThrow())
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo("replaced\n");
+    }
+
+    private String onMain(String content, String message) {
+        scene.put("infra/shop/main.tf", content);
+        String commit = scene.commit(message);
+        scene.git("push", "-q", "origin", "main");
+        return commit;
+    }
+
+    private static InfrastructureChange madeOn(String commit, String content) {
+        InfrastructureChange change =
+                ofFiles(replacing("infra/shop/main.tf", content), creating("infra/shop/new.tf", "new\n"));
+        change.getSpec().source.baseCommit = commit;
+        return change;
+    }
+
+    @Test
+    void inline_edits_keep_what_the_base_branch_changed_in_the_same_file() {
+        String fork = onMain("port = open\n\nsize = 1\n", "Before");
+        onMain("port = closed\n\nsize = 1\n", "Close the port");
+        InfrastructureChange named = madeOn(fork, "port = open\n\nsize = 2\n");
+        InfrastructureChange ofEarlierRelease = madeOn(null, "port = open\n\nsize = 2\n");
+        ofEarlierRelease.setStatus(new ChangeStatus());
+        ofEarlierRelease.getStatus().branch = new BranchStatus();
+        ofEarlierRelease.getStatus().branch.base = fork;
+
+        assertThat(List.of(named, ofEarlierRelease)).allSatisfy(change -> {
+            String commit = repository.write(ready(change).draft());
+            assertThat(repository.file(commit, "infra/shop/main.tf").orElseThrow())
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo("port = closed\n\nsize = 2\n");
+            assertThat(repository.file(commit, "infra/shop/new.tf")).isPresent();
+        });
+    }
+
+    @Test
+    void a_conflict_of_inline_edits_names_the_file_and_the_change_that_caused_it() {
+        String fork = onMain("port = open\n\nsize = 1\n", "Before");
+        onMain("port = closed\n\nsize = 1\n", "Merge\n\nHoldpoint-Change: agents/port");
+        onMain("port = closed\n\nsize = 3\n", "Merge\n\nHoldpoint-Change: agents/size");
+        onMain("port = 443\n\nsize = 3\n", "Later");
+
+        assertThat(((BuildResult.Refused) build(madeOn(fork, "port = open\n\nsize = 2\n"))).findings())
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.path()).isEqualTo("infra/shop/main.tf");
+                    assertThat(finding.saw()).endsWith("by the change agents/size.");
+                    assertThat(finding.remedy()).contains("git pull", "holdpoint propose");
+                });
+    }
+
+    @Test
+    void inline_edits_on_a_commit_outside_the_base_branch_are_refused() {
+        refuses("base-rewritten", madeOn("1".repeat(40), "size = 2\n"));
     }
 
     @Test

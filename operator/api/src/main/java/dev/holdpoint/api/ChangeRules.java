@@ -58,6 +58,8 @@ final class ChangeRules {
     /** F2: what was written stays written. */
     static final String NO_REMOVAL = "!has(oldSelf.status) || (has(self.status)"
             + " && (!has(oldSelf.status.branch) || has(self.status.branch))"
+            + " && (!has(oldSelf.status.baseCommit)"
+            + " || (has(self.status.baseCommit) && self.status.baseCommit == oldSelf.status.baseCommit))"
             + " && (!has(oldSelf.status.plan) || has(self.status.plan))"
             + " && (!has(oldSelf.status.approval) || has(self.status.approval))"
             + " && (!has(oldSelf.status.order) || has(self.status.order))"

@@ -2,6 +2,7 @@ package dev.holdpoint.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
@@ -26,6 +27,13 @@ public final class ChangeSource {
     @Size(min = 1, max = 64)
     @JsonPropertyDescription("Inline edits: at most 64 files and 256 KiB in all.")
     public List<FileEditSpec> files;
+
+    @Pattern("^[0-9a-f]{40}$")
+    @Size(max = 40)
+    @JsonPropertyDescription(
+            "The commit of the base branch on which the inline edits were made. They are merged with all later commits."
+                    + " Default: the branch's head when the change is accepted.")
+    public String baseCommit;
 
     @JsonPropertyDescription(
             "A state to import or restore. Set by `holdpoint state import` and `holdpoint state restore`.")

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
@@ -65,6 +66,12 @@ public final class ChangeStatus {
 
     @JsonPropertyDescription("The change's Git branch.")
     public BranchStatus branch;
+
+    @Pattern("^[0-9a-f]{40}$")
+    @Size(max = 40)
+    @JsonPropertyDescription(
+            "Set once, for inline edits without spec.source.baseCommit: the commit that they are based on.")
+    public String baseCommit;
 
     @JsonPropertyDescription("The pull request, where the repository names a forge.")
     public PullRequestStatus pullRequest;

@@ -21,10 +21,13 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.commits.InlineBase;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
@@ -32,6 +35,7 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.DraftChecks;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.edits.ParentChanges;
+import dev.holdpoint.reconcile.edits.SplitRules;
 import dev.holdpoint.reconcile.round.RoundReader;
 import dev.holdpoint.reconcile.runs.ApplyRuns;
 import dev.holdpoint.reconcile.runs.RunReports;
@@ -93,7 +97,7 @@ final class ControllerObserver {
     ControllerObservation observe(InfrastructureChange change) {
         FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
         if (stage == FlowPhase.NEW) {
-            return queued(change, stage, turns.turn(change, false));
+            return arrived(change);
         }
         boolean unplanned = stage == FlowPhase.PENDING || stage == FlowPhase.OPEN || stage == FlowPhase.PLANNING;
         // A split change may have to withdraw its members, which takes a full observation.
@@ -108,6 +112,23 @@ final class ControllerObserver {
             case ChangeContextLoader.Found.Set(var context) ->
                 stage.isEnd() ? ends.observe(context, stage) : living(context, stage);
         };
+    }
+
+    /** Inline edits that name no commit get the base branch's head now, because it may move while they are queued. */
+    private ControllerObservation arrived(InfrastructureChange change) {
+        SnapshotBuilder facts = new SnapshotBuilder(FlowPhase.NEW, new SettingsStanding.InForce(""));
+        facts.turn = turns.turn(change, false);
+        try {
+            if (!(facts.turn instanceof QueueTurn.Outside)
+                    && InlineBase.isUnrecorded(change)
+                    && contextLoader.of(change) instanceof ChangeContextLoader.Found.Set(var context)) {
+                facts.context = Optional.of(context);
+            }
+        } catch (Unavailable | Stalled e) {
+            // The change needs a status to report this. The first reconcile that reads Git records the head.
+            facts.context = Optional.empty();
+        }
+        return facts.withoutRound(change, successions);
     }
 
     /** Reads neither Git nor settings, so a waiting change takes no CPU from those that have their turn. */
@@ -180,10 +201,11 @@ final class ControllerObserver {
             }
             facts.group = new LazyFact<>(() -> ChangeGroup.flowOf(context, changes));
             facts.split = splits.apply(
-                    context,
-                    branch.standing()
-                            .filter(any -> facts.plan instanceof Run.NotStarted)
-                            .map(ChangeBranch.Standing::changeCommit));
+                    context, commitToSplit(context, branch).filter(any -> facts.plan instanceof Run.NotStarted));
+            branch.standing()
+                    .flatMap(it -> SplitRules.whyNotAlone(context, it.changeCommit()))
+                    .filter(any -> facts.split.facts().members().get().isEmpty())
+                    .ifPresent(why -> facts.source = new SourceStatus.Refused(List.of(why)));
             facts.unplannedMembers = new LazyFact<>(() -> unplannedMembers(context));
             facts.gate = new LazyFact<>(() -> CapabilityGate.of(
                     context, branch.standing().orElseThrow(), ports.clock().instant()));
@@ -204,6 +226,17 @@ final class ControllerObserver {
                 previewCommit,
                 facts.split,
                 facts.gate);
+    }
+
+    /** Members merge their parent's commit into a moved base branch themselves. A new commit would end their approvals. */
+    private static Optional<String> commitToSplit(ChangeContext context, ChangeBranch.Found branch) {
+        return ParentChanges.isSplit(context.change())
+                        && branch.source() instanceof SourceStatus.Moved moved
+                        && moved.byBase()
+                ? context.refs()
+                        .at(context.changeRefName())
+                        .filter(context.change().getStatus().branch.changeCommit::equals)
+                : branch.standing().map(ChangeBranch.Standing::changeCommit);
     }
 
     private Optional<Runs.Observation> planning(ChangeContext context, Optional<InfrastructurePlan> plan, int round) {

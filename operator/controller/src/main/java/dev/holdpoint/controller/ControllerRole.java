@@ -23,6 +23,7 @@ import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.StatusOwner;
 import dev.holdpoint.reconcile.StatusWriter;
+import dev.holdpoint.reconcile.commits.InlineBase;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.review.derive.RoundDerivation;
@@ -100,6 +101,11 @@ final class ControllerRole implements Role {
         String message = outcome.trouble().orElse(decision.because());
         Actor next = outcome.next(decision.next());
         return reporter.report(change, next, message, status -> {
+            if (InlineBase.isUnrecorded(change) && !now.stage().isEnd()) {
+                status.baseCommit = InlineBase.of(change)
+                        .or(() -> seen.context().flatMap(it -> it.refs().at(it.baseRef())))
+                        .orElse(null);
+            }
             branch(status, change, seen);
             merged(status, seen);
             if (!now.stage().isEnd()) {

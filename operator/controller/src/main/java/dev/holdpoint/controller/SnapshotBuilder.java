@@ -113,7 +113,7 @@ final class SnapshotBuilder {
     ControllerSnapshot snapshot(InfrastructureChange change, Successions successions) {
         ChangeStatus status = change.getStatus();
         boolean forge = context.filter(it -> it.settings().hasForge()).isPresent();
-        PullRequestStatus pull = forge ? status.pullRequest : null;
+        PullRequestStatus pull = forge && status != null ? status.pullRequest : null;
         return new ControllerSnapshot(
                 stage,
                 round(change),

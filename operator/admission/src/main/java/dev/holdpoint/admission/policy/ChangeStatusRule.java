@@ -81,6 +81,7 @@ final class ChangeStatusRule {
                         only(
                                 "controller",
                                 "branch",
+                                "baseCommit",
                                 "plan",
                                 "round",
                                 "run",

@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -113,6 +114,9 @@ public final class Proposer {
         ChangeSpec compared = json.clone(asked);
         compared.supersedes = earlier.getSpec().supersedes;
         compared.draft = earlier.getSpec().draft;
+        if (earlier.getSpec().source.baseCommit == null) {
+            compared.source.baseCommit = null;
+        }
         return asked.stillDraft() == earlier.getSpec().stillDraft()
                 && json.asJson(compared).equals(json.asJson(earlier.getSpec()));
     }
@@ -214,7 +218,7 @@ public final class Proposer {
         if (base == null) {
             tree.fetch(origin.remote(), origin.repository().getSpec().baseBranch)
                     .ifPresent(why -> warnings.accept("cannot fetch " + from
-                            + ", so this change could undo newer commits to its files: " + Sentences.visible(why)));
+                            + ", so edits that are already merged may be proposed again: " + Sentences.visible(why)));
         }
         WorkingTree.Edits edits = tree.since(from);
         Set<String> edited = edits.operations().keySet();
@@ -227,10 +231,20 @@ public final class Proposer {
         if (edited.isEmpty() && (replace.isEmpty() || stackName == null)) {
             throw nothingToPropose(from, edits);
         }
-        InfrastructureStack stack =
-                stackName == null ? StackChoice.of(stacks, tree.root(), edited) : StackChoice.named(stacks, stackName);
+        boolean together = origin.repository().getSpec().forge != null
+                && replace.isEmpty()
+                && request.scope().isWhole();
+        List<InfrastructureStack> chosen = stackName == null
+                ? StackChoice.of(stacks, tree.root(), edited, together)
+                : StackChoice.withRootsOf(
+                        StackChoice.named(stacks, stackName),
+                        stacks,
+                        revised.map(it -> it.getSpec().source.files).orElse(List.of()).stream()
+                                .map(file -> file.path)
+                                .toList());
+        InfrastructureStack stack = chosen.getFirst();
         String name = stack.getMetadata().getName();
-        List<String> paths = StackChoice.editable(stack, stacks, tree.root(), edited);
+        List<String> paths = StackChoice.editable(chosen, stacks, tree.root(), edited);
         if (paths.isEmpty() && replace.isEmpty()) {
             throw new UserError(
                     Exit.BAD_INPUT,
@@ -239,12 +253,13 @@ public final class Proposer {
         }
         List<FileEditSpec> files = Proposal.files(tree, edits.operations(), paths);
         credentials.edits(files, tree, from, stack.getSpec());
-        check(tree, stack, paths.stream().filter(edits.outdated()::contains).toList(), from);
+        chosen.forEach(one -> scan(tree, one));
         paths.forEach(path -> progress.accept(edits.operations().get(path) + " " + path));
         List<String> leftOut = new ArrayList<>(
                 edited.stream().filter(path -> !paths.contains(path)).toList());
         leftOut.forEach(path -> progress.accept("Left out, because it is outside the stack: " + path));
-        for (String path : StackChoice.editable(stack, stacks, tree.root(), edits.untracked())) {
+        StackChoice.newRootAdvice(stacks, tree.root(), leftOut).ifPresent(progress);
+        for (String path : StackChoice.editable(chosen, stacks, tree.root(), edits.untracked())) {
             leftOut.add(path);
             progress.accept("Left out until you `git add` it: " + path);
         }
@@ -259,9 +274,21 @@ public final class Proposer {
                 .filter(it -> !request.separate())
                 .flatMap(it -> cluster.change(namespace, it))
                 .filter(it -> it.getSpec().requester.equals(asked.requester) && isRevisable(it)));
+        if (!paths.isEmpty()) {
+            asked.source.baseCommit = tree.forkFrom(origin.base())
+                    .or(() -> tree.forkFrom(from))
+                    .map(fork -> baseCommit(tree, fork, paths, earlier))
+                    .orElseThrow();
+        }
         InfrastructureChange change = create(asked, request.title(), earlier);
         tree.remember(name, change.getMetadata().getName());
-        progress.accept("Change: " + namespace + "/" + change.getMetadata().getName() + " for the stack " + name
+        if (change.getSpec().source.baseCommit == null && !Collections.disjoint(paths, edits.outdated())) {
+            warnings.accept(
+                    "the installed Holdpoint is too old to merge edits, so this change undoes newer commits to its files. Run `git rebase --autostash "
+                            + ShellWord.of(from) + "`, and propose again");
+        }
+        progress.accept("Change: " + namespace + "/" + change.getMetadata().getName()
+                + (chosen.size() == 1 ? " for the stack " : " for the stacks ") + StackChoice.names(chosen)
                 + (change.getSpec().supersedes == null ? "" : "; it replaces " + change.getSpec().supersedes));
         return new Opened(change, leftOut, origin.repository().getSpec().forge != null);
     }
@@ -283,14 +310,15 @@ public final class Proposer {
                                         + " counts after `git add`."));
     }
 
-    private void check(WorkingTree tree, InfrastructureStack stack, List<String> outdated, String from) {
-        // A change contains whole files, so an old copy would undo the newer commits.
-        if (!outdated.isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    Sentences.visible(String.join(", ", outdated)) + " also changed on " + from
-                            + ". Rebase on it first: git rebase --autostash " + ShellWord.of(from));
-        }
+    /** A pull that leaves the edited files alone must not turn a repeated proposal into a revision. */
+    private static String baseCommit(
+            WorkingTree tree, String fork, List<String> paths, Optional<InfrastructureChange> earlier) {
+        return earlier.map(it -> it.getSpec().source.baseCommit)
+                .filter(before -> tree.isUnchanged(before, fork, paths))
+                .orElse(fork);
+    }
+
+    private void scan(WorkingTree tree, InfrastructureStack stack) {
         List<String> refusals = request.scan() ? new StackCheckout(tree.root(), stack.getSpec()).refusals() : List.of();
         if (!refusals.isEmpty()) {
             throw new UserError(

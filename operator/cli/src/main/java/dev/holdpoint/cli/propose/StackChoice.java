@@ -7,8 +7,10 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.check.StackCheckout;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.RepoPath;
+import dev.holdpoint.core.scan.RootFolders;
 import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.review.text.Sentences;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,8 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the repository of a checkout, and the stack that its edits belong to. */
 final class StackChoice {
@@ -57,8 +61,17 @@ final class StackChoice {
         return StackScope.signed(stack.getSpec());
     }
 
-    /** The edited files that a change to this stack can contain. */
+    /** The edited files that a change to these stacks can contain. */
     static List<String> editable(
+            List<InfrastructureStack> chosen, List<InfrastructureStack> all, Path root, Collection<String> edited) {
+        return chosen.stream()
+                .flatMap(stack -> editable(stack, all, root, edited).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> editable(
             InfrastructureStack stack, List<InfrastructureStack> all, Path root, Collection<String> edited) {
         EditScope scope = new StackCheckout(root, stack.getSpec()).scope(edited);
         return edited.stream()
@@ -77,8 +90,14 @@ final class StackChoice {
                         "this repository has no stack " + Sentences.visible(name) + "; it has " + names(stacks)));
     }
 
-    /** The operator plans the other stacks that use a shared file along with the one that the change names. An observing one would leave those out that Holdpoint applies. */
-    static InfrastructureStack of(List<InfrastructureStack> stacks, Path root, Set<String> edited) {
+    /**
+     * The stack that the change names, and then the others whose root modules it edits. The operator adds those that only use a shared
+     * file. An observing stack would leave those out that Holdpoint applies.
+     *
+     * @param together whether the change can be planned for several stacks
+     */
+    static List<InfrastructureStack> of(
+            List<InfrastructureStack> stacks, Path root, Set<String> edited, boolean together) {
         Map<InfrastructureStack, List<String>> affected = new LinkedHashMap<>();
         for (InfrastructureStack stack : stacks) {
             List<String> own = editable(stack, stacks, root, edited);
@@ -92,19 +111,55 @@ final class StackChoice {
                     "no stack uses and may edit these files: "
                             + Sentences.visible(
                                     String.join(", ", edited.stream().limit(5).toList()))
-                            + ". A shared folder must be in the stack's sharedPaths.");
+                            + ". "
+                            + newRootAdvice(stacks, root, edited)
+                                    .orElse("A shared folder must be in the stack's sharedPaths."));
         }
         Set<String> all = affected.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         return affected.keySet().stream()
                 .filter(stack -> affected.get(stack).size() == all.size())
                 .min(Comparator.comparing(stack -> stack.getSpec().observes()))
+                .map(List::of)
+                .or(() -> affected.keySet().stream()
+                        .filter(any -> together)
+                        .map(stack -> withRootsOf(stack, stacks, edited))
+                        .filter(chosen -> editable(chosen, stacks, root, edited).containsAll(all))
+                        .findFirst())
                 .orElseThrow(() -> new UserError(
                         Exit.BAD_INPUT,
                         "the edits belong to several stacks: " + names(affected.keySet())
                                 + ". Propose them one at a time, with --stack."));
     }
 
-    private static String names(Collection<InfrastructureStack> stacks) {
+    /** A stack, and then those that can be planned with it and have one of these files in their root module. */
+    static List<InfrastructureStack> withRootsOf(
+            InfrastructureStack named, List<InfrastructureStack> stacks, Collection<String> files) {
+        return Stream.concat(
+                        Stream.of(named),
+                        stacks.stream()
+                                .filter(other -> StackScope.canPlanTogether(named.getSpec(), other.getSpec())
+                                        && StackScope.editsOtherRoot(named.getSpec(), other.getSpec(), files)))
+                .toList();
+    }
+
+    /** Empty unless one of these files seems to be in a root module that has no stack. */
+    static Optional<String> newRootAdvice(List<InfrastructureStack> stacks, Path root, Collection<String> files) {
+        return files.stream()
+                .filter(file -> file.matches(".*(\\.(tf|tofu)(\\.json)?|/terragrunt\\.hcl)")
+                        && Files.exists(root.resolve(file)))
+                .filter(file -> stacks.stream()
+                        .noneMatch(stack -> new StackCheckout(root, stack.getSpec()).usesAny(List.of(file))))
+                .map(file -> file.substring(0, Math.max(0, file.lastIndexOf('/'))))
+                .filter(folder -> !folder.isEmpty()
+                        && !RootFolders.isInModulesFolder(folder)
+                        && !RootFolders.isExampleOrTest(folder))
+                .findFirst()
+                .map(
+                        folder -> "The root module " + Sentences.visible(folder)
+                                + " has no stack yet. Commit and push it on a branch, and have a person run `holdpoint stack add --commit SHA`. Propose it once that stack is signed.");
+    }
+
+    static String names(Collection<InfrastructureStack> stacks) {
         return stacks.stream().map(stack -> stack.getMetadata().getName()).collect(Collectors.joining(", "));
     }
 }

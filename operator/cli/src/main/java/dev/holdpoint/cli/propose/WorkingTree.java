@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,6 +132,21 @@ final class WorkingTree {
         operations.keySet().removeAll(merged);
         outdated.removeAll(merged);
         return new Edits(operations, untracked, outdated);
+    }
+
+    /** The last commit of a branch that the checkout has; empty if that branch was never fetched. */
+    Optional<String> forkFrom(String branch) {
+        GitWork.Result fork = git.attempt("merge-base", "--end-of-options", "HEAD", branch);
+        return fork.exit() == 0 ? Optional.of(fork.output().strip()) : Optional.empty();
+    }
+
+    /** Whether a commit follows another, with these files unchanged. */
+    boolean isUnchanged(String from, String to, List<String> paths) {
+        return git.attempt("merge-base", "--is-ancestor", "--end-of-options", from, to)
+                                .exit()
+                        == 0
+                && Collections.disjoint(
+                        paths, words(git.run("diff", "--name-only", "--no-renames", "-z", from, to, "--")));
     }
 
     /** A file of a revision; empty if it has none. */

@@ -79,7 +79,8 @@ class ProposalTest {
     }
 
     private String chosen() {
-        return StackChoice.of(STACKS, root, tree.since("main").operations().keySet())
+        return StackChoice.of(STACKS, root, tree.since("main").operations().keySet(), true)
+                .getFirst()
                 .getMetadata()
                 .getName();
     }
@@ -175,8 +176,9 @@ class ProposalTest {
         observing.getSpec().observe = new ObserveSpec();
         write("modules/app/main.tf", "# edited\n");
 
-        InfrastructureStack chosen =
-                StackChoice.of(List.of(observing, stack("staging")), root, Set.of("modules/app/main.tf"));
+        InfrastructureStack chosen = StackChoice.of(
+                        List.of(observing, stack("staging")), root, Set.of("modules/app/main.tf"), true)
+                .getFirst();
 
         assertThat(chosen.getMetadata().getName()).isEqualTo("staging");
     }

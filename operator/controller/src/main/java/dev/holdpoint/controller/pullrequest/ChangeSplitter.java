@@ -1,21 +1,18 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.IntentKind;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.SplitView;
 import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
-import dev.holdpoint.ports.ChangeOrigin;
-import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ParentChanges;
+import dev.holdpoint.reconcile.edits.SplitRules;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,7 +49,7 @@ public final class ChangeSplitter {
             return Observation.withoutMembers(Optional.of(SplitStatus.merged(status.members)));
         }
         boolean split = ParentChanges.isSplit(context.change());
-        if (status.phase != Phase.Planning || !(split || maySplit(context))) {
+        if (status.phase != Phase.Planning || !(split || SplitRules.maySplit(context))) {
             return Observation.NONE;
         }
         SplitStatus members = members(context);
@@ -71,15 +68,16 @@ public final class ChangeSplitter {
         return members.hasStarted()
                 ? Optional.of(members.lastStacks())
                 : unplanned
-                        .filter(any -> maySplit(context))
+                        .filter(any -> SplitRules.maySplit(context))
                         .flatMap(commit -> select(context, commit, Optional.empty(), true))
                         .map(StackSelection::group);
     }
 
     /** Whether this commit of the change would be planned for several stacks. */
     public boolean splits(ChangeContext context, String commit) {
-        return maySplit(context)
-                && select(context, commit, Optional.empty(), true).isPresent();
+        return SplitRules.maySplit(context)
+                && (!SplitRules.editedRoots(context, commit).isEmpty()
+                        || select(context, commit, Optional.empty(), true).isPresent());
     }
 
     /** Withdraws the members of a change that ends before they are merged. */
@@ -90,22 +88,6 @@ public final class ChangeSplitter {
     /** Withdraws the members of a change whose new edits affect one stack. */
     public void unsplit(Observation seen) {
         seen.members().forEach(member -> parts.writer().withdraw(member, WithdrawalReason.Cause.NEW_COMMIT));
-    }
-
-    /** Replacements, repairs and a decommission concern the named stack alone. */
-    private static boolean maySplit(ChangeContext context) {
-        ChangeSpec spec = context.change().getSpec();
-        ChangeOrigin origin = ChangeOrigin.of(context.change());
-        return context.settings().hasForge()
-                && takesPart(context.settings().stack().getSpec())
-                && (origin instanceof ChangeOrigin.Branch || origin instanceof ChangeOrigin.Files)
-                && PlanScopes.of(spec).isWhole()
-                && (spec.replace == null || spec.replace.isEmpty())
-                && (spec.intent == null || spec.intent.kind != IntentKind.Decommission);
-    }
-
-    private static boolean takesPart(StackSpec stack) {
-        return stack.capabilities != null;
     }
 
     SplitStatus members(ChangeContext context) {
@@ -129,10 +111,14 @@ public final class ChangeSplitter {
     /**
      * The stacks for the next members; empty if there is nothing to plan together.
      *
-     * @param withOwn whether the stack that the change names is planned even if it uses no edited file
+     * @param withOwn whether the named stack, and those with an edit in their folder, are planned even if they use no edited file
      */
     Optional<StackSelection> select(ChangeContext context, String commit, Optional<ChangeGroup> last, boolean withOwn) {
-        Set<String> always = withOwn ? Set.of(context.stack()) : Set.of();
+        Set<String> always = new HashSet<>();
+        if (withOwn) {
+            always.add(context.stack());
+            always.addAll(SplitRules.editedRoots(context, commit));
+        }
         return context.refs()
                 .at(context.baseRef())
                 .flatMap(base -> context.pullRequestCommits()
@@ -141,7 +127,7 @@ public final class ChangeSplitter {
                                 affected.of(context, base, commit, edited, always),
                                 last,
                                 name -> affected.installed(context, name),
-                                ChangeSplitter::takesPart,
+                                SplitRules::takesPart,
                                 (stacks, left) -> PlanGroup.together(
                                         stacks, left, context.settings().observes())))
                         .filter(selection -> selection.group().containsAll(always)));

@@ -112,16 +112,17 @@ public final class EditRules {
                     "Ask a person to change CI."));
         }
         if (!scope.contains(path)) {
-            findings.add(new EditFinding(
-                    "edit-outside-stack",
-                    shown,
-                    "the stack's folder is " + scope.stackPath()
-                            + (scope.sharedPaths().isEmpty()
-                                    ? ""
-                                    : ", and its shared folders are " + String.join(", ", scope.sharedPaths()))
-                            + ".",
-                    "Open one change per stack. To edit a shared module, ask a platform engineer to list its folder in the"
-                            + " stack's spec.sharedPaths."));
+            findings.add(
+                    new EditFinding(
+                            "edit-outside-stack",
+                            shown,
+                            "the stack's folder is " + scope.stackPath()
+                                    + (scope.sharedPaths().isEmpty()
+                                            ? ""
+                                            : ", and its shared folders are " + String.join(", ", scope.sharedPaths()))
+                                    + ".",
+                            "A new root module needs a stack first: a settings signer runs `holdpoint stack add`. For a shared module, ask a platform engineer"
+                                    + " to list its folder in the stack's spec.sharedPaths. For another stack, open a separate change."));
         }
         if (mode != 0 && mode != TreeEntry.REGULAR && mode != TreeEntry.EXECUTABLE) {
             findings.add(new EditFinding(

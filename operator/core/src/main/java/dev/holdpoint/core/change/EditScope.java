@@ -38,4 +38,13 @@ public record EditScope(String stackPath, List<String> sharedPaths) {
         }
         return !RepoPath.isWithin(stackPath, otherRoot) || file.indexOf('/', otherRoot.length() + 1) < 0;
     }
+
+    /** This scope with the folders of another stack. */
+    public EditScope and(EditScope other) {
+        return new EditScope(
+                stackPath,
+                Stream.concat(sharedPaths.stream(), other.folders().stream())
+                        .distinct()
+                        .toList());
+    }
 }

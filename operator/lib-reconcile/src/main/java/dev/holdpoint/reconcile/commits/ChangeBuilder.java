@@ -8,10 +8,12 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.AskedEdit;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.EditRules;
+import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.FileEdit;
 import dev.holdpoint.core.change.InlineEdits;
 import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.RepoPath;
+import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.intake.Requester;
 import dev.holdpoint.ports.ChangeOrigin;
@@ -21,6 +23,7 @@ import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.review.scan.StackScope;
+import dev.holdpoint.settings.RecordedStack;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -41,12 +45,20 @@ public final class ChangeBuilder {
     private final Repository repository;
     private final CommitDraft.Ident committer;
     private final StackSpec stack;
+    private final List<RecordedStack> others;
 
     /**
      * @param committer the operator; the draft is unsigned, so that a role without its key can build and compare it
      * @param stack decides whether an edit may move a Git submodule, or be in a local module outside the signed folders
      */
     public ChangeBuilder(Repository repository, CommitDraft.Ident committer, StackSpec stack) {
+        this(repository, committer, stack, List.of());
+    }
+
+    /** @param others the stacks whose root modules the change may edit too */
+    public ChangeBuilder(
+            Repository repository, CommitDraft.Ident committer, StackSpec stack, List<RecordedStack> others) {
+        this.others = others;
         this.stack = stack;
         this.repository = repository;
         this.committer = committer;
@@ -102,8 +114,9 @@ public final class ChangeBuilder {
     private Edits edits(InfrastructureChange change, BaseBranch target, Refs refs) {
         Edits none = new Edits(new TreeMap<>(), Optional.empty(), Set.of(), List.of());
         return switch (ChangeOrigin.of(change)) {
-            case ChangeOrigin.Files(var files) -> inline(files, withModules(target, intended(files)));
-            case ChangeOrigin.Branch(var git) -> pushed(new PushedEdits(repository, refs, target).read(git), target);
+            case ChangeOrigin.Files(var files) -> merged(change, files, target);
+            case ChangeOrigin.Branch(var git) ->
+                pushed(new PushedEdits(repository, refs, target, Requested.BRANCH).read(git), target);
             case ChangeOrigin.PullRequest(var pull) -> ofPullRequest(change.getSpec(), target, refs);
             case ChangeOrigin.Unapplied() -> none;
             case ChangeOrigin.Base() -> none;
@@ -112,8 +125,9 @@ public final class ChangeBuilder {
 
     /** The retry of a change that only replaces resources edits no file. Nor does the follow-up for a stack whose edits were merged with another stack. */
     private Edits ofPullRequest(ChangeSpec spec, BaseBranch target, Refs refs) {
-        PushedEdits.Reading reading =
-                new PushedEdits(repository, refs, target).read(spec.source.pullRequest, spec.requester);
+        PushedEdits.Reading reading = new PushedEdits(
+                        repository, refs, target, new ChangeOrigin.PullRequest(spec.source.pullRequest).requested())
+                .read(spec.source.pullRequest, spec.requester);
         return reading.merge().filter(merge -> merge.edits().isEmpty()).isPresent()
                         && (spec.replace != null || spec.source.pullRequest.stacks != null)
                 ? new Edits(
@@ -124,18 +138,58 @@ public final class ChangeBuilder {
                 : pushed(reading, target);
     }
 
-    /** The target with the local modules that these edits may touch. */
+    /** The target with the local modules and other root modules that these edits may touch. */
     private BaseBranch withModules(BaseBranch target, Map<String, FileWrite> writes) {
-        return StackScope.followsCalls(stack) || stack.movedFrom != null
-                ? new BaseBranch(
-                        target.branch(),
-                        target.base(),
-                        StackScope.of(
-                                stack,
-                                writes.keySet(),
-                                path -> repository.tree(target.base(), path),
-                                new EditedTree(repository, target.base(), writes)::list))
-                : target;
+        Function<StackSpec, EditScope> scopes = spec -> StackScope.of(
+                spec,
+                writes.keySet(),
+                path -> repository.tree(target.base(), path),
+                new EditedTree(repository, target.base(), writes)::list);
+        EditScope own =
+                StackScope.followsCalls(stack) || stack.movedFrom != null ? scopes.apply(stack) : target.scope();
+        return new BaseBranch(
+                target.branch(),
+                target.base(),
+                others.stream()
+                        .map(RecordedStack::spec)
+                        .filter(other -> StackScope.editsOtherRoot(stack, other, writes.keySet()))
+                        .map(scopes)
+                        .reduce(own, EditScope::and));
+    }
+
+    /** Inline edits are whole files. They become a commit where they were made, which is merged like a pushed one. */
+    private Edits merged(InfrastructureChange change, List<FileEditSpec> files, BaseBranch target) {
+        String fork = InlineBase.of(change).orElse(target.base());
+        if (!repository.contains(target.base(), fork)) {
+            return Edits.refused(List.of(new EditFinding(
+                    "base-rewritten",
+                    target.branch(),
+                    "the edits were made on commit " + fork + ", which is not on the base branch.",
+                    "Rebase your checkout on " + target.branch() + ", and " + Requested.PROPOSAL.planAgain() + ".")));
+        }
+        SortedMap<String, Integer> since = repository.touched(fork, target.base());
+        if (since.size() <= Repository.MAX_TOUCHED
+                && files.stream().noneMatch(file -> ThreeWayMerge.meets(since, file.path))) {
+            return inline(files, withModules(target, intended(files)));
+        }
+        BaseBranch then = new BaseBranch(target.branch(), fork, target.scope());
+        Edits made = inline(files, withModules(then, intended(files)));
+        if (!made.findings().isEmpty()) {
+            return made;
+        }
+        ThreeWayMerge merge = ThreeWayMerge.from(
+                        repository, fork, target.base(), repository.write(draft(change, then, made)))
+                .orElseThrow();
+        List<EditFinding> findings =
+                new ArrayList<>(new MergeConflicts(merge, fork, target).findings(Requested.PROPOSAL));
+        if (!merge.edits().isEmpty()) {
+            findings.addAll(rules(merge, target));
+        }
+        SortedMap<String, FileWrite> writes = merge.writes();
+        // The search for credentials reads the contents from the writes.
+        writes.replaceAll((path, write) ->
+                write instanceof FileWrite.CopyFrom ? made.writes().get(path) : write);
+        return new Edits(writes, Optional.empty(), Set.of(), findings);
     }
 
     /** The inline edits, assuming that each replaced or deleted file exists. Only files in the scope may be looked up. */
@@ -185,9 +239,14 @@ public final class ChangeBuilder {
         }
         ThreeWayMerge merge = reading.merge().get();
         List<EditFinding> findings = new ArrayList<>(reading.findings());
+        findings.addAll(rules(merge, target));
+        return new Edits(merge.writes(), Optional.of(merge.source()), reading.emails(), findings);
+    }
+
+    private List<EditFinding> rules(ThreeWayMerge merge, BaseBranch target) {
         SortedMap<String, FileWrite> writes = merge.writes();
         BaseBranch scoped = withModules(target, writes);
-        findings.addAll(rules(merge.edits(), before(scoped, writes.keySet()), scoped));
+        List<EditFinding> findings = new ArrayList<>(rules(merge.edits(), before(scoped, writes.keySet()), scoped));
         merge.edits().forEach((path, mode) -> {
             if (mode == TreeEntry.REGULAR || mode == TreeEntry.EXECUTABLE) {
                 findings.addAll(merge.content(path)
@@ -195,7 +254,7 @@ public final class ChangeBuilder {
                         .orElseGet(() -> List.of(EditRules.tooLarge(path))));
             }
         });
-        return new Edits(writes, Optional.of(merge.source()), reading.emails(), findings);
+        return findings;
     }
 
     /** The files on the base, with their modes: of the stack's folder, and of the shared folders that are edited. */

@@ -4,6 +4,7 @@ import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.change.EditFinding;
+import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.UntrustedRef;
@@ -25,8 +26,10 @@ final class PushedEdits {
     private final Repository repository;
     private final Refs refs;
     private final BaseBranch target;
+    private final Requested requested;
 
-    PushedEdits(Repository repository, Refs refs, BaseBranch target) {
+    PushedEdits(Repository repository, Refs refs, BaseBranch target, Requested requested) {
+        this.requested = requested;
         this.repository = repository;
         this.refs = refs;
         this.target = target;
@@ -144,14 +147,7 @@ final class PushedEdits {
                     "Split it into changes that people can review.");
         }
         ThreeWayMerge merge = ThreeWayMerge.of(repository, fork, target.base(), source, touched, included);
-        List<EditFinding> findings = merge.conflicts().stream()
-                .map(path -> new EditFinding(
-                        "edit-conflict",
-                        ChangeBuilder.printable(path),
-                        "these edits conflict with those made on " + target.branch() + " since the branch left it.",
-                        "Merge " + target.branch()
-                                + " into the branch or rebase it, resolve the conflict, and push again."))
-                .toList();
+        List<EditFinding> findings = new MergeConflicts(merge, fork, target).findings(requested);
         return new Reading(
                 Optional.of(merge),
                 repository.emails(fork, source, new PullRequestCommits(repository, target.base())::isNeutral),

@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.edits;
 
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.ports.ChangeOrigin;
@@ -25,11 +26,10 @@ public final class IntakeEdits implements EditsOfChange {
     @Override
     public Building build(ChangeContext context, String base) {
         BaseBranch target = new BaseBranch(context.settings().repository().getSpec().baseBranch, base, scope(context));
-        boolean downloads = context.settings().stack().getSpec().moduleDownloads != null;
+        StackSpec stack = context.settings().stack().getSpec();
+        boolean downloads = stack.moduleDownloads != null;
         BuildResult built = new ChangeBuilder(
-                        context.repository(),
-                        PreviewCommit.OPERATOR,
-                        context.settings().stack().getSpec())
+                        context.repository(), PreviewCommit.OPERATOR, stack, SplitRules.otherRoots(context, stack))
                 .build(context.change(), target, context.refs());
         return switch (built) {
             case BuildResult.Refused refused -> new Building.Refused(refused.findings());

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the other stacks of a repository that a change's edits affect. Stacks come from the ledger, so only signed versions count. */
 public final class OtherStacks {
@@ -91,7 +92,8 @@ public final class OtherStacks {
                         "Open a separate change for that stack."))
                 .toList();
         String requester = context.change().getSpec().askedBy();
-        if (!foreign.isEmpty()) {
+        if (!foreign.isEmpty()
+                && !SplitRules.editedRoots(context, diff.commit()).contains(other.name())) {
             return foreign;
         }
         if (RequesterChecks.mayEdit(context, other.name(), other.spec())) {
@@ -101,7 +103,9 @@ public final class OtherStacks {
                     ? List.of()
                     : secrets(context, diff, other);
         }
-        return usedBy(context, other, baseHead, diff.edited()).stream()
+        return Stream.concat(
+                        usedBy(context, other, baseHead, diff.edited()).stream(),
+                        diff.edited().stream().filter(file -> scope.belongsTo(root, file)))
                 .limit(1)
                 .map(file -> new Objection(
                         "requester-not-allowed",

@@ -59,7 +59,8 @@ public final class ParentChanges {
         StackSpec spec = stack.get().spec();
         BaseBranch target = new BaseBranch(
                 context.settings().repository().getSpec().baseBranch, bases.getFirst(), StackScope.signed(spec));
-        BuildResult built = new ChangeBuilder(repository, PreviewCommit.OPERATOR, spec)
+        BuildResult built = new ChangeBuilder(
+                        repository, PreviewCommit.OPERATOR, spec, SplitRules.otherRoots(context.with(parent), spec))
                 .build(pinned(parent), target, context.refs());
         if (!(built instanceof BuildResult.Ready ready)
                 || !repository.touched(repository.write(ready.draft()), commit).isEmpty()

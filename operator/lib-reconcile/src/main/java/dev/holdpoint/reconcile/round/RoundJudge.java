@@ -23,6 +23,7 @@ import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.edits.SplitRules;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundLock;
 import dev.holdpoint.review.derive.RoundSources;
@@ -67,6 +68,10 @@ public final class RoundJudge {
         if (preview.derived().verdict() instanceof Verdict.Refused refused) {
             return new PreviewCheck.Differs("the verdict refuses this plan ("
                     + refused.findings().getFirst().rule() + "), and it was put before the reviewers all the same");
+        }
+        if (SplitRules.whyNotAlone(context, standing.changeCommit()).isPresent()) {
+            return new PreviewCheck.Differs(
+                    "the change edits the root module of another stack, and was planned without it");
         }
         Optional<String> lock = lockProblem(context, standing, plan);
         if (lock.isPresent()) {

@@ -35,6 +35,25 @@ public final class StackScope {
         return stack.movedFrom != null && !MovedRoot.hasRoot(files.apply(path), path);
     }
 
+    /** Whether a proposal for one stack can be split for the other too. */
+    public static boolean canPlanTogether(StackSpec named, StackSpec other) {
+        return named.capabilities != null
+                && other.capabilities != null
+                && other.active()
+                && other.repository.equals(named.repository)
+                && other.observes() == named.observes();
+    }
+
+    /** Whether one of these files is outside the folders of the named stack, and in the root module of the other. */
+    public static boolean editsOtherRoot(StackSpec named, StackSpec other, Collection<String> files) {
+        EditScope scope = signed(named);
+        String root = signed(other).stackPath();
+        return files.stream()
+                .anyMatch(file -> scope.belongsTo(root, file)
+                        && RepoPath.problem(file).isEmpty()
+                        && !scope.contains(new RepoPath(file)));
+    }
+
     public static boolean followsCalls(StackSpec stack) {
         return stack.capabilities != null && stack.capabilities.localModules == LocalModules.Called;
     }
