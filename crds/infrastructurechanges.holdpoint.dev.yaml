@@ -135,6 +135,11 @@ spec:
                 default: {}
                 description: The edits. Leave it out for a change that only replaces resources.
                 properties:
+                  baseCommit:
+                    description: "The commit of the base branch on which the inline edits were made. They are merged with all later commits. Default: the branch's head when the change is accepted."
+                    maxLength: 40
+                    pattern: "^[0-9a-f]{40}$"
+                    type: string
                   files:
                     description: "Inline edits: at most 64 files and 256 KiB in all."
                     items:
@@ -456,6 +461,11 @@ spec:
                 description: "Approvals counted and required, as in 1/2."
                 maxLength: 16
                 type: string
+              baseCommit:
+                description: "Set once, for inline edits without spec.source.baseCommit: the commit that they are based on."
+                maxLength: 40
+                pattern: "^[0-9a-f]{40}$"
+                type: string
               branch:
                 description: The change's Git branch.
                 properties:
@@ -535,6 +545,10 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              countedRound:
+                description: The last round whose approvals the attestor has counted.
+                minimum: 1.0
+                type: integer
               diff:
                 description: "The plan's diff, redacted as in the review. Removed when the change has ended."
                 maxLength: 65536
@@ -588,6 +602,22 @@ spec:
                   delayed:
                     description: "True if the plan cannot be applied now for a reason of its own, such as an apply window."
                     type: boolean
+                type: object
+              line:
+                description: "Set once the change has its approvals, also while it is planned again."
+                properties:
+                  approvedAt:
+                    description: "When this change had all its approvals, in RFC 3339."
+                    maxLength: 40
+                    type: string
+                  since:
+                    description: "When all stacks of its pull request had them, which orders the line. Absent until then."
+                    maxLength: 40
+                    type: string
+                  yieldsAt:
+                    description: "From when later changes may pass, because this one waits for people, checks or time."
+                    maxLength: 40
+                    type: string
                 type: object
               members:
                 description: "Set if the edits affect several stacks. Each then has a change of its own, and this one has no plan."
@@ -710,6 +740,10 @@ spec:
                     minimum: 0.0
                     type: integer
                 type: object
+              outdatedSince:
+                description: "Set while an outdated plan waits for the line of its stack before it is made again, in RFC 3339."
+                maxLength: 40
+                type: string
               permission:
                 description: Set if the change has capabilities that a person must allow before it is planned.
                 properties:
@@ -1197,6 +1231,10 @@ spec:
                     description: Why the pull request is not up to date.
                     maxLength: 1024
                     type: string
+                  replanRound:
+                    description: The outdated round for which somebody commented /holdpoint plan.
+                    minimum: 1.0
+                    type: integer
                   reviewersRound:
                     description: The last round for which reviewers were requested.
                     minimum: 1.0
@@ -1276,9 +1314,39 @@ spec:
                 maxItems: 64
                 type: array
                 x-kubernetes-list-type: atomic
+              rejections:
+                description: Rejections of this and earlier rounds or revisions that have not ended.
+                items:
+                  properties:
+                    blocks:
+                      description: False if the edits and effects are other ones now. It then only prevents auto-approval.
+                      type: boolean
+                    change:
+                      description: The earlier revision that was rejected; absent for this change.
+                      maxLength: 253
+                      type: string
+                    person:
+                      description: Name of the person on the roster.
+                      maxLength: 63
+                      type: string
+                    round:
+                      description: The round that was rejected.
+                      minimum: 1.0
+                      type: integer
+                    signed:
+                      description: "True for a signed tag, which only another signed tag ends."
+                      type: boolean
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
               reviewAt:
                 description: "Where to review the change: the pull request's URL, or without a forge the branch."
                 maxLength: 1024
+                type: string
+              revisedAt:
+                description: "When the requester last pushed other edits or marked the draft ready, in RFC 3339."
+                maxLength: 40
                 type: string
               round:
                 description: Number of the current round. Each new plan starts a new round.
@@ -1478,13 +1546,13 @@ spec:
           rule: self.spec.title == oldSelf.spec.title && self.spec.reasoning == oldSelf.spec.reasoning && self.spec.stacks == oldSelf.spec.stacks && has(self.spec.baseBranch) == has(oldSelf.spec.baseBranch) && (!has(self.spec.baseBranch) || self.spec.baseBranch == oldSelf.spec.baseBranch) && self.spec.source == oldSelf.spec.source && has(self.spec.replace) == has(oldSelf.spec.replace) && (!has(self.spec.replace) || self.spec.replace == oldSelf.spec.replace) && has(self.spec.targets) == has(oldSelf.spec.targets) && (!has(self.spec.targets) || self.spec.targets == oldSelf.spec.targets) && has(self.spec.refresh) == has(oldSelf.spec.refresh) && (!has(self.spec.refresh) || self.spec.refresh == oldSelf.spec.refresh) && has(self.spec.intent) == has(oldSelf.spec.intent) && (!has(self.spec.intent) || self.spec.intent == oldSelf.spec.intent) && self.spec.requester == oldSelf.spec.requester && has(self.spec.supersedes) == has(oldSelf.spec.supersedes) && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes) && has(self.spec.draft) == has(oldSelf.spec.draft) && (!has(self.spec.draft) || !self.spec.draft || oldSelf.spec.draft) && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal) && self.spec.withdrawal == oldSelf.spec.withdrawal))
           reason: FieldValueForbidden
         - message: "holdpoint/F2: this phase does not follow the one before; Holdpoint itself moves a change, see its message"
-          rule: "!has(self.status) || !has(self.status.phase) ? (!has(oldSelf.status) || !has(oldSelf.status.phase)) : (!has(oldSelf.status) || !has(oldSelf.status.phase)) ? self.status.phase == 'Pending' : self.status.phase == oldSelf.status.phase || self.status.phase in {'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Planning': ['AwaitingApproval', 'Reviewed', 'Drafted', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Drafted': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Reviewed': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Applying': ['Applied', 'Failed'],'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': [], 'Merged': []}[oldSelf.status.phase]"
+          rule: "!has(self.status) || !has(self.status.phase) ? (!has(oldSelf.status) || !has(oldSelf.status.phase)) : (!has(oldSelf.status) || !has(oldSelf.status.phase)) ? self.status.phase == 'Pending' : self.status.phase == oldSelf.status.phase || self.status.phase in {'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Planning': ['AwaitingApproval', 'Reviewed', 'Drafted', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Drafted': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Reviewed': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Rejected': ['AwaitingApproval', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Applying': ['Applied', 'Failed'],'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': [], 'Merged': []}[oldSelf.status.phase]"
           reason: FieldValueForbidden
         - message: "holdpoint/F2: rounds only rise; Holdpoint itself begins the next one"
           rule: '!has(oldSelf.status) || !has(oldSelf.status.round) || (has(self.status) && has(self.status.round) && self.status.round >= oldSelf.status.round)'
           reason: FieldValueForbidden
         - message: "holdpoint/F2: what the status says is never taken back; set spec.withdrawal and create a new change"
-          rule: '!has(oldSelf.status) || (has(self.status) && (!has(oldSelf.status.branch) || has(self.status.branch)) && (!has(oldSelf.status.plan) || has(self.status.plan)) && (!has(oldSelf.status.approval) || has(self.status.approval)) && (!has(oldSelf.status.order) || has(self.status.order)) && (!has(oldSelf.status.outcome) || has(self.status.outcome)))'
+          rule: '!has(oldSelf.status) || (has(self.status) && (!has(oldSelf.status.branch) || has(self.status.branch)) && (!has(oldSelf.status.baseCommit) || (has(self.status.baseCommit) && self.status.baseCommit == oldSelf.status.baseCommit)) && (!has(oldSelf.status.plan) || has(self.status.plan)) && (!has(oldSelf.status.approval) || has(self.status.approval)) && (!has(oldSelf.status.order) || has(self.status.order)) && (!has(oldSelf.status.outcome) || has(self.status.outcome)))'
           reason: FieldValueForbidden
         - message: "holdpoint/F3: the approval is not for this plan, head and round, or has too few distinct, unbarred approvers; people approve by signed tags in Git (APPROVE.txt on the change's branch)"
           rule: "!has(self.status) || !has(self.status.phase) || !(self.status.phase in ['Approved', 'Applying', 'Applied']) || (has(self.status.plan) && has(self.status.approval) && !(has(self.spec.draft) && self.spec.draft) && has(self.status.plan.digest) && has(self.status.plan.head) && has(self.status.plan.barred) && has(self.status.approval.planDigest) && has(self.status.approval.head) && has(self.status.approval.round) && has(self.status.approval.required) && has(self.status.approval.approvers) && has(self.status.approval.order) && self.status.approval.planDigest == self.status.plan.digest && self.status.approval.head == self.status.plan.head && self.status.approval.round == self.status.round && self.status.plan.round == self.status.round && size(self.status.approval.approvers) >= self.status.approval.required && self.status.approval.approvers.all(a, self.status.approval.approvers.exists_one(b, b == a) && !(a in self.status.plan.barred)))"

@@ -190,7 +190,7 @@ spec:
                 description: "Allows drafts: changes that are planned without calling reviewers."
                 properties:
                   hours:
-                    description: Hours from a draft's creation until it expires; 72 when absent.
+                    description: "Hours from a draft's creation until it expires; 72 when absent, or from edition 2 of the policies 30 idle days."
                     maximum: 336.0
                     minimum: 1.0
                     type: integer

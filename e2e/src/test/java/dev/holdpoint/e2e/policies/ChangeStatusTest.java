@@ -233,6 +233,8 @@ class ChangeStatusTest {
     void a_rejected_round_is_not_planned_again_by_the_controller() {
         toAwaiting();
         walk(attestor, s -> s.phase = Phase.Rejected);
+        walk(attestor, s -> s.phase = Phase.AwaitingApproval);
+        walk(attestor, s -> s.phase = Phase.Rejected);
         by(controller, s -> s.phase = Phase.Planning).mustBeDeniedBy("holdpoint-f5");
         by(controller, s -> {
                     s.phase = Phase.Planning;

@@ -68,16 +68,15 @@ final class KeptApprovalsRunTest {
         // The attestor sees the last two approvals only after their rounds have ended.
         open.subList(0, 3).forEach(ShopAtWork::attest);
 
-        for (int applied = 0; applied < open.size(); applied++) {
-            apply(open.get(applied));
-            for (ShopAtWork waiting : open.subList(applied + 1, open.size())) {
-                planAndCount(waiting);
-                assertThat(shop.status().phase).as(shop.status().message).isEqualTo(Phase.Approved);
-                assertThat(shop.status().round).isEqualTo(applied + 2);
-                assertThat(shop.status().votes)
-                        .extracting(vote -> vote.person + " " + vote.keptFrom)
-                        .containsExactly("ada 1");
-            }
+        apply(open.getFirst());
+        for (ShopAtWork next : open.subList(1, open.size())) {
+            planAndCount(next);
+            assertThat(shop.status().phase).as(shop.status().message).isEqualTo(Phase.Approved);
+            assertThat(shop.status().round).isEqualTo(2);
+            assertThat(shop.status().votes)
+                    .extracting(vote -> vote.person + " " + vote.keptFrom)
+                    .containsExactly("ada 1");
+            apply(next);
         }
 
         assertThat(new ObjectMapper().readTree(shop.state()).get("resources"))
@@ -88,7 +87,7 @@ final class KeptApprovalsRunTest {
                 .hasSize(5)
                 .allMatch(line -> line.contains("round 1,"));
         assertThat(verified)
-                .containsPattern("change-5 round 5, plan \\w+: order 13 .*; kept from round 1, plan \\w+: ada")
+                .containsPattern("change-5 round 2, plan \\w+: order 5 .*; kept from round 1, plan \\w+: ada")
                 .contains("SOUND");
         assertThat(verify("-o", "json")).contains("\"keptFrom\" : 1").doesNotContain("witnessed");
     }

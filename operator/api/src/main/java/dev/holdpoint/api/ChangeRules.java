@@ -46,7 +46,7 @@ final class ChangeRules {
             + "'Drafted': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
             + "'Reviewed': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
             + "'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
-            + "'Rejected': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
+            + "'Rejected': ['AwaitingApproval', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
             + "'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],"
             + "'Applying': ['Applied', 'Failed'],"
             + "'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': [], 'Merged': []}[oldSelf.status.phase]";

@@ -139,6 +139,26 @@ public final class ChangeStatus {
     @JsonPropertyDescription("Approvals and rejections in this round, including those that do not count.")
     public List<VoteStatus> votes;
 
+    @Min(1)
+    @JsonPropertyDescription("The last round whose approvals the attestor has counted.")
+    public Integer countedRound;
+
+    @Size(max = 32)
+    @JsonPropertyDescription("Rejections of this and earlier rounds or revisions that have not ended.")
+    public List<RejectionStatus> rejections;
+
+    @JsonPropertyDescription("Set once the change has its approvals, also while it is planned again.")
+    public LineStatus line;
+
+    @Size(max = 40)
+    @JsonPropertyDescription(
+            "Set while an outdated plan waits for the line of its stack before it is made again, in RFC 3339.")
+    public String outdatedSince;
+
+    @Size(max = 40)
+    @JsonPropertyDescription("When the requester last pushed other edits or marked the draft ready, in RFC 3339.")
+    public String revisedAt;
+
     @Size(max = 16)
     @JsonPropertyDescription("Conditions that follow kstatus.")
     public List<Condition> conditions;

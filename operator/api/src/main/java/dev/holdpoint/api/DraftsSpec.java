@@ -18,6 +18,7 @@ public final class DraftsSpec {
 
     @Min(1)
     @Max(336)
-    @JsonPropertyDescription("Hours from a draft's creation until it expires; 72 when absent.")
+    @JsonPropertyDescription(
+            "Hours from a draft's creation until it expires; 72 when absent, or from edition 2 of the policies 30 idle days.")
     public Integer hours;
 }

@@ -68,4 +68,8 @@ public final class PullRequestStatus {
     @Size(max = 20)
     @JsonPropertyDescription("The newest reviews and comments by people on the roster, oldest first.")
     public List<FeedbackStatus> feedback;
+
+    @Min(1)
+    @JsonPropertyDescription("The outdated round for which somebody commented /holdpoint plan.")
+    public Integer replanRound;
 }

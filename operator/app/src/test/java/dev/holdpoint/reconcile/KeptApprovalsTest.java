@@ -14,6 +14,7 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.TierRule;
 import dev.holdpoint.core.approval.Recorded;
+import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;
@@ -218,5 +219,59 @@ class KeptApprovalsTest {
         shop = new ShopAtWork(world, later);
 
         assertThat(nextRound().message).contains("0 of 1", "approvals of round 1 are not kept: they expired");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"approve", "withdraw"})
+    void a_rejection_lasts_through_rounds_and_a_restart_until_its_author_ends_it(String decision) {
+        publish(policy -> policy.keepApprovals = null);
+        shop.vote("ben", 1, "reject");
+        shop = new ShopAtWork(world);
+        assertThat(nextRound().message)
+                .isEqualTo("rejected by ben; ben rejected round 1, which had the same edits or effects");
+        world.git.atServer("tag", "-d", "holdpoint/agents/more-memory/r1/ben/1");
+        shop.planThreshold(7);
+        nextRound();
+        shop.vote("ada", 1, "approve");
+        shop.attest();
+        assertThat(shop.change().getStatus().phase).isEqualTo(Phase.Rejected);
+
+        shop.vote("ben", 1, decision);
+        shop.attest();
+
+        assertThat(shop.change().getStatus().phase).isEqualTo(Phase.Approved);
+        assertThat(release()).isInstanceOf(ApplyGate.Opening.Go.class);
+    }
+
+    @Test
+    void an_approval_that_was_signed_before_a_rejection_does_not_end_it_when_it_is_pushed_again() {
+        publish(policy -> {});
+        shop.vote("ada", 1, "approve");
+        shop.deleteTheVote(1);
+        shop.vote("ada", 2, "reject");
+        shop.attest();
+
+        Processes.must(world.clone, "git", "push", "-q", "origin", "--tags");
+        shop.attest();
+
+        assertThat(world.context(shop.change())
+                        .history()
+                        .recorded(ShopWorld.UID, 1)
+                        .votes())
+                .hasSize(2);
+        assertThat(shop.change().getStatus().phase).isEqualTo(Phase.Rejected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 4, Expired", "2, 4, Planning", "2, 29, Planning", "2, 31, Expired"})
+    void from_the_second_edition_an_expired_round_is_planned_again_until_the_change_is_idle_for_a_month(
+            int edition, int days, Phase phase) {
+        approve(policy -> policy.edition = edition);
+
+        shop = new ShopAtWork(world, Shop.NOW.plus(Duration.ofDays(days)));
+        shop.control();
+
+        assertThat(shop.change().getStatus().phase).isEqualTo(phase);
+        assertThat(world.runs.started).noneMatch(run -> run.kind() == RunKind.APPLY);
     }
 }

@@ -10,6 +10,7 @@ import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.StopView;
@@ -37,6 +38,7 @@ final class AttestFacts {
     boolean mergedSeen;
     boolean unmerged;
     LazyFact<Optional<Hold>> groupHold = new LazyFact<>(Optional::empty);
+    RoundView others = RoundView.alone();
     StopView stop = StopView.none();
     StackMode mode = StackMode.ENFORCE;
 
@@ -73,6 +75,7 @@ final class AttestFacts {
                 unmerged,
                 groupHold,
                 stop,
-                mode);
+                mode,
+                others);
     }
 }

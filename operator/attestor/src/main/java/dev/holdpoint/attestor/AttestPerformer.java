@@ -70,6 +70,8 @@ final class AttestPerformer {
             }
             case AttestStep.MarkApproved mark -> Outcome.status(s -> approve(s, seen, mark.order()));
             case AttestStep.MarkRejected mark -> Outcome.status(s -> s.phase = Phase.Rejected);
+            case AttestStep.MarkReopened mark -> Outcome.status(s -> s.phase = Phase.AwaitingApproval);
+            case AttestStep.AwaitLine wait -> Outcome.DONE;
             case AttestStep.MarkOverruled mark -> Outcome.status(s -> s.phase = Phase.Planning);
             case AttestStep.Alarm alarm -> Outcome.alarm(alarm.what());
             case AttestStep.PushIntent intent -> release(intent, seen);
@@ -99,7 +101,7 @@ final class AttestPerformer {
                 ledger.append(context(seen), RefusalEntries.fact(context(seen), round(seen)));
             case AttestStep.RecordEnd end -> {
                 ports.runs().discard(uid(seen));
-                yield ledger.append(context(seen), EndEntries.fact(context(seen), seen.snapshot()));
+                yield ledger.recordEnd(seen);
             }
             case AttestStep.ClearUnmerged clear -> {
                 ports.stateStore()

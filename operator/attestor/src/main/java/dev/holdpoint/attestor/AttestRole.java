@@ -28,7 +28,10 @@ import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.review.derive.SettingsInForce;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The attestor's reconciler. It trusts nothing that the controller wrote, and neither plans nor applies. */
 final class AttestRole implements Role {
@@ -36,6 +39,7 @@ final class AttestRole implements Role {
     private final AttestPerformer performer;
     private final StatusWriter reporter;
     private final LedgerAppendQueue turns;
+    private final LinePlaces line;
     private final Clock clock;
 
     AttestRole(
@@ -43,7 +47,9 @@ final class AttestRole implements Role {
             AttestPerformer performer,
             StatusWriter reporter,
             LedgerAppendQueue turns,
+            LinePlaces line,
             Clock clock) {
+        this.line = line;
         this.observer = observer;
         this.performer = performer;
         this.reporter = reporter;
@@ -84,7 +90,10 @@ final class AttestRole implements Role {
     private Duration act(Look look) {
         AttestorObservation seen = look.seen();
         Outcome outcome = performer.perform(look.decision().step(), seen);
-        report(seen.change(), seen, look.decision(), outcome);
+        if (report(seen.change(), seen, look.decision(), outcome)) {
+            // A role's own write starts no reconcile, and only a reconcile wakes the others in line.
+            return RequeueIntervals.AT_ONCE;
+        }
         return outcome.until()
                 .map(end -> RequeueIntervals.until(end, clock.instant()))
                 .orElseGet(() -> again(seen, look.decision().step(), outcome));
@@ -108,7 +117,8 @@ final class AttestRole implements Role {
                         && look.seen().snapshot().order().isEmpty());
     }
 
-    private void report(
+    /** Returns whether the change's place in the line has changed. */
+    private boolean report(
             InfrastructureChange change, AttestorObservation seen, FlowDecision<AttestStep> decision, Outcome outcome) {
         if (outcome.isAlarm()) {
             // Whoever speaks of the change: the status may belong to the role that the alarm is about.
@@ -117,30 +127,43 @@ final class AttestRole implements Role {
         AttestSnapshot now = seen.snapshot();
         if (outcome.edit().isEmpty() && StatusOwner.of(now.stage(), now.apply()) != StatusOwner.ATTESTOR) {
             outcome.trouble().filter(trouble -> !outcome.isAlarm()).ifPresent(why -> cannotGoOn(change, why));
-            return;
+            return false;
         }
         String message = outcome.trouble().orElse(decision.because())
                 + shortfall(seen)
                 + VoteReport.notKept(seen)
+                + VoteReport.earlierRejections(seen)
                 + evaluation(seen);
         Actor next = outcome.next(decision.next());
+        AtomicBoolean moved = new AtomicBoolean();
         reporter.report(change, next, message, status -> {
             votes(status, seen);
+            List<Object> before = place(status);
+            line.write(status, seen, decision.step(), outcome, next);
             performer.reportHolds(seen, status);
             status.group = group(seen, outcome).orElse(null);
             status.obstacle = decision.obstacle().map(Phases::obstacle).orElse(null);
             outcome.edit().ifPresent(edit -> edit.accept(status));
+            moved.set(!before.equals(place(status)));
         });
+        return moved.get();
     }
 
-    /** The value of {@code status.group}; empty unless the round has its approvals and no order. */
+    private static List<Object> place(ChangeStatus status) {
+        return status.line == null
+                ? List.of()
+                : Arrays.asList(status.line.since, status.line.yieldsAt, status.group != null);
+    }
+
+    /** The value of {@code status.group}; empty unless the round has its approvals and is first in line. */
     private static Optional<GroupStatus> group(AttestorObservation seen, Outcome outcome) {
         AttestSnapshot now = seen.snapshot();
         if (!ChangeGroup.isMember(seen.change())
                 || now.stage() != FlowPhase.AWAITING_APPROVAL
                 || !(now.ballot() instanceof BallotView.Granted)
                 || !(now.derived() instanceof PreviewCheck.Same)
-                || now.basis().stale().isPresent()) {
+                || now.basis().stale().isPresent()
+                || (now.order().isEmpty() && now.others().ahead().get().isPresent())) {
             return Optional.empty();
         }
         GroupStatus status = new GroupStatus();
@@ -190,6 +213,9 @@ final class AttestRole implements Role {
         if (outcome.trouble().isPresent()) {
             return RequeueIntervals.AGAIN;
         }
+        if (step instanceof AttestStep.AwaitLine) {
+            return RequeueIntervals.BEHIND;
+        }
         if (!(step instanceof AttestStep.Wait)) {
             // A pod on a node that died goes when the node does, however often it is asked.
             boolean waits = step instanceof AttestStep.RemovePod || step instanceof AttestStep.RemoveUnstartedPod;
@@ -199,7 +225,9 @@ final class AttestRole implements Role {
         }
         return switch (seen.stage()) {
             case AWAITING_APPROVAL, REJECTED ->
-                seen.derived() instanceof PreviewCheck.None && !(seen.render() instanceof Run.Resting)
+                seen.basis().stale().isEmpty()
+                                && seen.derived() instanceof PreviewCheck.None
+                                && !(seen.render() instanceof Run.Resting)
                         ? RequeueIntervals.RUNNING
                         : RequeueIntervals.IDLE;
             case APPROVED, APPLYING -> RequeueIntervals.RUNNING;

@@ -28,10 +28,12 @@ import dev.holdpoint.reconcile.SeenVersions;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.StackLine;
 import dev.holdpoint.reconcile.edits.IntakeEdits;
 import dev.holdpoint.reconcile.housekeeping.Housekeeping;
 import dev.holdpoint.reconcile.housekeeping.OrphanedRunCollector;
 import dev.holdpoint.reconcile.housekeeping.SettingsTask;
+import dev.holdpoint.reconcile.round.EarlierRevisions;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.round.RoundReader;
@@ -40,6 +42,7 @@ import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.reconcile.watch.ChangePoller;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.GroupWakes;
+import dev.holdpoint.reconcile.watch.LineWakes;
 import dev.holdpoint.reconcile.watch.PollSources;
 import dev.holdpoint.settings.PendingSettings;
 import java.util.ArrayList;
@@ -82,7 +85,12 @@ public final class AttestorWiring {
         StopRequests stops = new StopRequests(parts.forges(), changes, ports.clock());
         AttestObserver observer = new AttestObserver(
                 ports,
-                new AttestorDependencies(branches, rounds, reports, new RoundJudge(parts.signatures()), stops),
+                new AttestorDependencies(
+                        branches,
+                        rounds,
+                        reports,
+                        new RoundJudge(parts.signatures(), new EarlierRevisions(changes)::includes),
+                        stops),
                 reviews,
                 changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
@@ -104,10 +112,19 @@ public final class AttestorWiring {
                 new AttestPerformer(ports, parts.lister(), ledgers, holds, observer::awaitingApproval, stops),
                 reporter,
                 turns,
+                new LinePlaces(changes, ports.clock()),
                 ports.clock());
 
         this.reconciler = ChangeReconciler.following(
-                new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes, versions);
+                new GroupWakes(
+                        new LineWakes(
+                                new BudgetedRole(role, rounds.memoryBudget()),
+                                new StackLine(changes, ports.clock()),
+                                this::wake),
+                        changes,
+                        this::wake),
+                changes,
+                versions);
         this.desk = new AttestorRunApi(
                 ports.plans(),
                 new ChangeContextLoader(ports),

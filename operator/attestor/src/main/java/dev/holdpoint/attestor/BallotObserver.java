@@ -1,7 +1,9 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Ballot;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.BallotView;
@@ -9,8 +11,12 @@ import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.Run;
+import dev.holdpoint.core.flow.SourceStatus;
+import dev.holdpoint.core.ledger.DecisionLog;
 import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.Rejection;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Changes;
@@ -20,15 +26,19 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.round.EarlierRounds;
+import dev.holdpoint.reconcile.round.OutdatedRound;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.reconcile.state.HeldElsewhere;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundSources;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Derives a round's review again and counts its approvals, for {@link AttestObserver}. */
 final class BallotObserver {
@@ -54,7 +64,12 @@ final class BallotObserver {
     }
 
     AttestorObservation attested(ChangeContext context, AttestFacts facts, Optional<InfrastructurePlan> plan) {
-        Optional<ChangeBranch.Standing> standing = parts.branches().of(context).standing();
+        ChangeBranch.Found branch = parts.branches().of(context);
+        Optional<ChangeBranch.Standing> standing = branch.standing();
+        if (plan.isPresent() && branch.source() instanceof SourceStatus.Moved moved && moved.byBase()) {
+            facts.basis = Basis.changed(moved.why());
+            return outdated(context, facts, plan.get());
+        }
         if (plan.isEmpty() || standing.isEmpty()) {
             if (plan.isEmpty()) {
                 facts.basis = Basis.changed("the plan of this round is gone");
@@ -72,6 +87,9 @@ final class BallotObserver {
         facts.basis = basis(context, plan.get());
         if (facts.basis.stale().isEmpty()) {
             facts.basis = parts.rounds().upstreams(context, plan.get());
+        }
+        if (facts.basis.stale().isPresent()) {
+            return outdated(context, facts, plan.get());
         }
         Optional<RoundSources> sources = parts.rounds().sources(context, standing.get(), plan.get());
         facts.render = sources.<Run>map(s -> new Run.Delivered())
@@ -100,6 +118,7 @@ final class BallotObserver {
                     .cover()
                     .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
                     .orElseGet(() -> view(count.votes().ballot(), required));
+            facts.others = others(context, parts.judge().decisions(context, List.of()), count.poll(), required, true);
             facts.heldBack = isGiven(facts.ballot) ? heldBack(context, preview.get()) : Optional.empty();
             facts.groupHold =
                     new LazyFact<>(() -> ChangeGroup.flowOf(context, changes).beforeOrder(context.stack()));
@@ -108,14 +127,68 @@ final class BallotObserver {
                     && !(facts.ballot instanceof BallotView.Denied)) {
                 reading.ifPresent(ReviewReader.Reading::demandComplete);
             }
-            if (facts.derived instanceof PreviewCheck.Same
-                    && facts.basis.stale().isEmpty()) {
+            if (facts.derived instanceof PreviewCheck.Same) {
                 earlier.remember(count.poll());
             }
             votes = Optional.of(count);
         }
         return new AttestorObservation(
                 facts.snapshot(), context.change(), Optional.of(context), standing, plan, preview, votes);
+    }
+
+    private AttestorObservation outdated(ChangeContext context, AttestFacts facts, InfrastructurePlan plan) {
+        Optional<RoundJudge.Counted> votes = OutdatedRound.of(context, earlier).map(round -> {
+            DecisionLog decisions = parts.judge().decisions(context, List.of());
+            ReviewReader.Reading reading =
+                    reviews.remembered(context, plan).orElseGet(() -> reviews.now(context, plan));
+            RoundJudge.Counted count = round.count(
+                    reading.reviews(),
+                    decisions.hasRejection(),
+                    context.history().timeOfNext(ports.clock().instant()));
+            facts.unrecorded = count.unrecorded(context.history().recorded(context.uid(), facts.round))
+                    .size();
+            facts.others =
+                    others(context, decisions, round.poll(), round.quorum().required(), round.isApprovable());
+            facts.ballot = expected(round, count, facts.others.rejections());
+            return count;
+        });
+        return new AttestorObservation(
+                facts.snapshot(),
+                context.change(),
+                Optional.of(context),
+                Optional.empty(),
+                Optional.of(plan),
+                Optional.empty(),
+                votes);
+    }
+
+    /** The ballot that the next round will have if its effects are the same. It only decides the change's place in the line. */
+    private static BallotView expected(OutdatedRound round, RoundJudge.Counted count, List<Rejection> rejections) {
+        ChangeStatus status = round.context().change().getStatus();
+        int required = round.quorum().required();
+        String rejecters = rejections.stream()
+                .filter(Rejection::blocks)
+                .map(Rejection::person)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (!rejecters.isEmpty()) {
+            return new BallotView.Denied(rejecters, "");
+        }
+        boolean automatic = Objects.equals(status.plan.required, 0) && rejections.isEmpty();
+        boolean approved = status.line != null || count.votes().ballot() instanceof Ballot.Granted;
+        return automatic || (approved && round.mayKeepApprovals())
+                ? new BallotView.Granted(required)
+                : new BallotView.Pending(0, required);
+    }
+
+    private RoundView others(
+            ChangeContext context, DecisionLog decisions, VoteContext poll, int required, boolean approvable) {
+        return new RoundView(
+                decisions.rejections(poll, required),
+                decisions.hasRejection(),
+                approvable,
+                new LazyFact<>(() -> new LinePlaces(changes, ports.clock()).ahead(context)));
     }
 
     Optional<RoundJudge.Counted> late(ChangeContext context, InfrastructurePlan plan, AttestFacts facts) {
@@ -160,7 +233,7 @@ final class BallotObserver {
                         .isEmpty();
     }
 
-    private static boolean isGiven(BallotView ballot) {
+    static boolean isGiven(BallotView ballot) {
         return ballot instanceof BallotView.Granted || ballot instanceof BallotView.Covered;
     }
 

@@ -1,7 +1,6 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
@@ -22,7 +21,9 @@ import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.reconcile.round.LateRejections;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.review.derive.Calendars;
 import dev.holdpoint.settings.StackDocuments;
@@ -153,7 +154,7 @@ final class LedgerSteps {
                         .effects()
                         .with(
                                 OrderEffects.Kind.PULL_REQUEST,
-                                pullRequest(context.change()).map(String::valueOf).stream()));
+                                ChangeGroup.pullRequest(context.change()).map(String::valueOf).stream()));
         for (ApplyHold hold : holds) {
             approved = hold.withEvidence(seen, approved);
         }
@@ -161,6 +162,23 @@ final class LedgerSteps {
         // A verifier has only the entry's time, and a rule may expire between the check and the entry.
         Instant written = context.history().timeOfNext(draft.time());
         return cover.isPresent() && !written.isBefore(cover.get().until()) ? Optional.empty() : Optional.of(draft);
+    }
+
+    /** The end deletes the change's tags, so a rejection that arrived with a revision is recorded first. */
+    Outcome recordEnd(AttestorObservation seen) {
+        ChangeContext context = seen.context().orElseThrow();
+        Instant now = now();
+        List<Fact> facts = new ArrayList<>();
+        if (seen.snapshot().stage() != FlowPhase.APPLIED && seen.change().getStatus().plan != null) {
+            facts.addAll(new LateRejections(
+                            context,
+                            round -> Optional.empty(),
+                            context.history().timeOfNext(now))
+                    .before(seen.snapshot().round() + 1));
+        }
+        facts.add(EndEntries.fact(context, seen.snapshot()));
+        append(context, facts.stream().map(fact -> Ledger.Draft.of(now, fact)).toList());
+        return Outcome.DONE;
     }
 
     Outcome append(ChangeContext context, Fact fact) {
@@ -182,11 +200,5 @@ final class LedgerSteps {
 
     private Instant now() {
         return ports.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    private static Optional<Long> pullRequest(InfrastructureChange change) {
-        return Optional.ofNullable(change.getSpec().source.pullRequest)
-                .map(it -> it.number)
-                .or(() -> Optional.ofNullable(change.getStatus().pullRequest).map(it -> it.number));
     }
 }

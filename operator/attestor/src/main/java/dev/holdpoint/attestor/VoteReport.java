@@ -1,24 +1,34 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.RejectionStatus;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Ballot;
+import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.Rejection;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.VoteCount;
+import dev.holdpoint.review.text.RejectionText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the votes of a round into a change's status: also those that do not count, each with its reason. */
 final class VoteReport {
     private static final int MAX_VOTES = 50;
+    private static final int MAX_REJECTIONS = 32;
     private static final int MAX_TEXT = 500;
 
     private VoteReport() {}
@@ -27,25 +37,21 @@ final class VoteReport {
         if (seen.votes().isEmpty()) {
             return;
         }
-        if (seen.snapshot().basis().stale().isPresent()) {
-            // An outdated round derives another review, for which no approval counts. The last count stays, because it
-            // tells retention which plans to keep, and the operator whom not to ask again.
-            return;
-        }
         VoteCount count = seen.votes().get().votes();
         List<Vote> kept = seen.votes().get().kept().votes();
         List<VoteStatus> votes = new ArrayList<>();
         for (Vote vote : Stream.concat(kept.stream(), count.sound().stream()).toList()) {
-            if (vote.evidence().channel() == Vote.Channel.SIGNED_TAG) {
+            if (vote.evidence().channel() == Vote.Channel.SIGNED_TAG
+                    && !recorded(seen).replaced().contains(vote.digest())) {
                 VoteStatus one = vote(vote.evidence().ref(), vote.person());
-                one.decision = vote.decision().word();
-                one.keptFrom = keptFrom(vote);
+                decide(one, vote, seen);
                 votes.add(one);
             }
         }
         // Reviews that count come first: on a public repository strangers could fill the list.
         reviews(seen, kept)
-                .map(VoteReport::review)
+                .filter(result -> !isEarlierRejection(result, seen))
+                .map(result -> review(result, seen))
                 .sorted(Comparator.comparing((VoteStatus one) -> one.decision == null))
                 .forEach(votes::add);
         for (VoteCount.Unsound unsound : count.unsound()) {
@@ -54,8 +60,91 @@ final class VoteReport {
             one.finding = Excerpt.of(message, MAX_TEXT);
             votes.add(one);
         }
+        if (seen.snapshot().basis().stale().isPresent()) {
+            keepEarlier(status, votes, seen);
+        } else {
+            status.approvals = counted(count.ballot()) + "/" + required(seen);
+            status.countedRound = seen.snapshot().unrecorded() == 0 ? status.round : status.countedRound;
+        }
         status.votes = votes.isEmpty() ? null : votes.subList(0, Math.min(votes.size(), MAX_VOTES));
-        status.approvals = counted(count.ballot()) + "/" + required(seen);
+        List<RejectionStatus> rejections = seen.snapshot().others().rejections().stream()
+                .limit(MAX_REJECTIONS)
+                .map(it -> rejection(it, seen))
+                .toList();
+        status.rejections = rejections.isEmpty() ? null : rejections;
+    }
+
+    /** An outdated round cannot compare plans. Its kept approvals stay listed, because they tell retention which plans to keep. */
+    private static void keepEarlier(ChangeStatus status, List<VoteStatus> votes, AttestorObservation seen) {
+        List<VoteStatus> kept = Stream.ofNullable(status.votes)
+                .flatMap(List::stream)
+                .filter(vote -> vote.keptFrom != null)
+                .toList();
+        votes.removeIf(vote -> vote.review != null && kept.stream().anyMatch(it -> vote.review.equals(it.review)));
+        votes.addAll(0, kept);
+        long people = votes.stream()
+                .filter(vote -> Decision.APPROVE.word().equals(vote.decision))
+                .map(vote -> vote.person)
+                .distinct()
+                .count();
+        status.approvals =
+                (seen.snapshot().ballot() instanceof BallotView.Denied ? 0 : people) + "/" + status.plan.required;
+    }
+
+    private static void decide(VoteStatus status, Vote vote, AttestorObservation seen) {
+        boolean overridden = vote.decision() == Decision.APPROVE
+                && vote.evidence().channel() == Vote.Channel.FORGE_REVIEW
+                && (recorded(seen).withdrawn().contains(vote.person())
+                        || seen.snapshot().others().rejections().stream()
+                                .anyMatch(it -> it.signed()
+                                        && it.blocks()
+                                        && it.person().equals(vote.person())));
+        if (overridden) {
+            status.finding =
+                    "vote-overridden: a review does not end a signed rejection or withdrawal; approve with holdpoint approve";
+        } else {
+            status.decision = vote.decision().word();
+            status.keptFrom = keptFrom(vote);
+        }
+    }
+
+    private static Recorded recorded(AttestorObservation seen) {
+        ChangeContext context = seen.context().orElseThrow();
+        return context.history().recorded(context.uid(), seen.snapshot().round());
+    }
+
+    /** Such a review is listed among the rejections, and must not look as if it did not count. */
+    private static boolean isEarlierRejection(ReviewVerifier.Result result, AttestorObservation seen) {
+        return result instanceof ReviewVerifier.Result.Ignored ignored
+                && ignored.review().decision() == Decision.REJECT
+                && seen.snapshot().others().rejections().stream()
+                        .anyMatch(it -> ignored.person().equals(Optional.of(it.person())));
+    }
+
+    private static RejectionStatus rejection(Rejection rejection, AttestorObservation seen) {
+        ApprovalStatement rejected = rejection.poll().template();
+        RejectionStatus status = new RejectionStatus();
+        status.person = rejection.person();
+        status.change =
+                rejected.subject().uid().equals(seen.change().getMetadata().getUid())
+                        ? null
+                        : rejected.subject().name();
+        status.round = rejected.round();
+        status.signed = rejection.signed();
+        status.blocks = rejection.blocks();
+        return status;
+    }
+
+    /** Names the rejections of other rounds, as the end of the change's message. */
+    static String earlierRejections(AttestorObservation seen) {
+        return BallotObserver.isGiven(seen.snapshot().ballot())
+                ? ""
+                : seen.snapshot().others().rejections().stream()
+                        .map(it -> rejection(it, seen))
+                        .filter(it ->
+                                it.change != null || it.round != seen.snapshot().round())
+                        .map(it -> "; " + RejectionText.earlier(it, text -> text))
+                        .collect(Collectors.joining());
     }
 
     /** Says why the approvals of an earlier round do not count, as the end of the message of a change that waits for approvals. */
@@ -88,14 +177,13 @@ final class VoteReport {
         return vote.keptFrom().map(ApprovalStatement::round).orElse(null);
     }
 
-    private static VoteStatus review(ReviewVerifier.Result result) {
+    private static VoteStatus review(ReviewVerifier.Result result, AttestorObservation seen) {
         VoteStatus status = new VoteStatus();
         switch (result) {
             case ReviewVerifier.Result.Counts(var review, var vote) -> {
                 status.review = review.id();
                 status.person = vote.person();
-                status.decision = vote.decision().word();
-                status.keptFrom = keptFrom(vote);
+                decide(status, vote, seen);
             }
             case ReviewVerifier.Result.Ignored(var review, var person, var finding) -> {
                 status.review = review.id();

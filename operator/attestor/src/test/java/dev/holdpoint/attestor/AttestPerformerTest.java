@@ -25,6 +25,7 @@ import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.StopView;
@@ -319,7 +320,8 @@ class AttestPerformerTest {
                 false,
                 new LazyFact<>(Optional::empty),
                 StopView.none(),
-                StackMode.ENFORCE);
+                StackMode.ENFORCE,
+                RoundView.alone());
     }
 
     private OutcomeStatus failed(ApplyRun run, FlowPhase stage) {

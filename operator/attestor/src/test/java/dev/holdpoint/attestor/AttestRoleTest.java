@@ -53,6 +53,7 @@ class AttestRoleTest {
                 Observers.performer(world, any -> ledger, List.of()),
                 new StatusWriter(world.kube.client(), ShopWorld.CLOCK, (before, now) -> {}),
                 turns,
+                new LinePlaces(world.changes(), ShopWorld.CLOCK),
                 ShopWorld.CLOCK);
     }
 

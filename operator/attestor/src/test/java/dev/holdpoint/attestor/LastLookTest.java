@@ -15,6 +15,7 @@ import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.StopView;
@@ -76,7 +77,8 @@ class LastLookTest {
                 false,
                 new LazyFact<>(Optional::empty),
                 StopView.none(),
-                StackMode.ENFORCE);
+                StackMode.ENFORCE,
+                RoundView.alone());
         AttestorObservation seen = new AttestorObservation(
                 snapshot,
                 change,

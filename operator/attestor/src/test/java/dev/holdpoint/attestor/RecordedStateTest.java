@@ -16,6 +16,7 @@ import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.StopView;
@@ -99,7 +100,8 @@ class RecordedStateTest {
                 false,
                 new LazyFact<>(Optional::empty),
                 StopView.none(),
-                StackMode.ENFORCE);
+                StackMode.ENFORCE,
+                RoundView.alone());
     }
 
     /** A pod that boasts of a serial that is not there would keep its stack from ever going on. */

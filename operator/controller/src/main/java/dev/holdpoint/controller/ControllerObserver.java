@@ -178,8 +178,8 @@ final class ControllerObserver {
             facts.stateImport = neighbours.stateImport(context);
         }
         if (stage == FlowPhase.PLANNING) {
-            facts.rejected =
-                    !context.history().recorded(context.uid(), round).rejected().isEmpty();
+            facts.rejected = context.history().polls(context.uid()).stream()
+                    .anyMatch(poll -> poll.template().round() == round);
             Optional<Runs.Observation> planning = planning(context, plan, round);
             facts.plan = planRun(context, plan, planning);
             sources = plan.flatMap(p -> branch.standing().flatMap(s -> rounds.sources(context, s, p)));
@@ -215,6 +215,7 @@ final class ControllerObserver {
         facts.lane = stage == FlowPhase.APPROVED && facts.apply instanceof ApplyRun.NotStarted
                 ? neighbours.lane(context)
                 : StackQueue.atWork(context).orElseGet(QueuePosition.Clear::new);
+        facts.replan = neighbours.replanTurn(context.change());
         facts.turn = turns.turn(context.change(), PlanTurns.isStackFree(stage, facts.lane));
         return new ControllerObservation(
                 facts.snapshot(context.change(), successions),

@@ -29,6 +29,7 @@ import dev.holdpoint.reconcile.modules.ModuleStore;
 import dev.holdpoint.reconcile.runs.RunReports;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -115,6 +116,7 @@ final class ControllerPerformer {
                 expectAnother(seen, true);
                 yield Outcome.status(s -> {
                     s.phase = Phase.Refused;
+                    s.line = null;
                     PlanReport.refuse(s, seen, refuse.findings());
                 });
             }
@@ -134,6 +136,11 @@ final class ControllerPerformer {
             case Step.AwaitTurn wait -> Outcome.DONE;
             case Step.AwaitPermission wait -> Outcome.DONE;
             case Step.AwaitPullRequest wait -> Outcome.DONE;
+            case Step.AwaitLine wait ->
+                seen.snapshot().replan().outdatedSince().isPresent()
+                        ? Outcome.DONE
+                        : Outcome.status(s -> s.outdatedSince =
+                                clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
             case Step.AwaitGroup wait -> Outcome.DONE;
             case Step.Wait wait -> Outcome.DONE;
         };

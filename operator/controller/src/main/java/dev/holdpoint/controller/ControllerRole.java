@@ -14,6 +14,7 @@ import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
+import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.reconcile.ChangeConditions;
@@ -23,6 +24,7 @@ import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.StatusOwner;
 import dev.holdpoint.reconcile.StatusWriter;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.commits.InlineBase;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.runs.RunRoles;
@@ -30,6 +32,7 @@ import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -106,6 +109,10 @@ final class ControllerRole implements Role {
                         .or(() -> seen.context().flatMap(it -> it.refs().at(it.baseRef())))
                         .orElse(null);
             }
+            revision(status, seen);
+            if (!(decision.step() instanceof Step.AwaitLine)) {
+                status.outdatedSince = null;
+            }
             branch(status, change, seen);
             merged(status, seen);
             if (!now.stage().isEnd()) {
@@ -128,6 +135,22 @@ final class ControllerRole implements Role {
             }
             outcome.edit().ifPresent(edit -> edit.accept(status));
         });
+    }
+
+    /** Other edits lose the change's place in the line, so that pushing cannot block a stack. */
+    private void revision(ChangeStatus status, ControllerObservation seen) {
+        boolean pushed = status.branch != null
+                && seen.branch()
+                        .standing()
+                        .flatMap(ChangeBranch.Standing::sourceCommit)
+                        .filter(commit -> !commit.equals(status.branch.sourceCommit))
+                        .isPresent();
+        if (pushed || (seen.snapshot().source() instanceof SourceStatus.Moved moved && !moved.byBase())) {
+            status.line = null;
+        }
+        if (pushed || (seen.snapshot().draft() == DraftState.MARKED_READY && status.revisedAt == null)) {
+            status.revisedAt = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+        }
     }
 
     /** The steps that end without a new phase. */
@@ -201,7 +224,9 @@ final class ControllerRole implements Role {
                 || step instanceof Step.FollowMembers) {
             return RequeueIntervals.IDLE;
         }
-        if (step instanceof Step.AwaitPullRequest || step instanceof Step.AwaitGroup) {
+        if (step instanceof Step.AwaitPullRequest
+                || step instanceof Step.AwaitLine
+                || step instanceof Step.AwaitGroup) {
             return RequeueIntervals.BEHIND;
         }
         if (!(step instanceof Step.Wait)) {

@@ -27,6 +27,7 @@ import dev.holdpoint.reconcile.SeenVersions;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.StackLine;
 import dev.holdpoint.reconcile.edits.IntakeEdits;
 import dev.holdpoint.reconcile.housekeeping.Housekeeping;
 import dev.holdpoint.reconcile.housekeeping.OrphanedRunCollector;
@@ -39,6 +40,7 @@ import dev.holdpoint.reconcile.watch.ChangePoller;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.reconcile.watch.GroupWakes;
+import dev.holdpoint.reconcile.watch.LineWakes;
 import dev.holdpoint.reconcile.watch.PollSources;
 import dev.holdpoint.reconcile.watch.SkipUnchanged;
 import java.util.Optional;
@@ -120,7 +122,15 @@ public final class ControllerWiring {
                 turns,
                 ports.clock());
         this.reconciler = new ChangeReconciler(
-                new GroupWakes(new BudgetedRole(role, rounds.memoryBudget()), changes, this::wake), changes, versions);
+                new GroupWakes(
+                        new LineWakes(
+                                new BudgetedRole(role, rounds.memoryBudget()),
+                                new StackLine(changes, ports.clock()),
+                                this::wake),
+                        changes,
+                        this::wake),
+                changes,
+                versions);
         this.drift = new DriftDetector(parts, changes, rounds.memoryBudget());
         this.desk = drift.before(new ControllerRunApi(
                 ports, changes, branches, operator, new RunApiDependencies(renders, reports, this::wake)));

@@ -150,7 +150,8 @@ final class PlanTurns {
     }
 
     private static boolean hasApproval(ChangeStatus status) {
-        return status.phase == Phase.Approved
+        return status.line != null
+                || status.phase == Phase.Approved
                 || (status.phase == Phase.AwaitingApproval
                         && status.approvals != null
                         && !status.approvals.startsWith("0/"));

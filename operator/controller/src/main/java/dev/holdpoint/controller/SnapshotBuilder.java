@@ -1,7 +1,6 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeStatus;
-import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
@@ -18,6 +17,7 @@ import dev.holdpoint.core.flow.Judgement;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.QueueTurn;
+import dev.holdpoint.core.flow.ReplanTurn;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
@@ -25,16 +25,11 @@ import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Collects the fields of a {@link ControllerObservation}. An unset field means that its step has not happened yet. */
 final class SnapshotBuilder {
-    /** What a change without a plan has to come to one: refused edits, or a stack whose settings are never in force. */
-    private static final Duration UNPLANNED = Duration.ofDays(30);
-
     private final FlowPhase stage;
     private final SettingsStanding settings;
     SourceStatus source = new SourceStatus.Unbuilt();
@@ -59,6 +54,7 @@ final class SnapshotBuilder {
     LazyFact<GroupFlow> group = new LazyFact<>(() -> new GroupFlow(List.of()));
     LazyFact<Optional<CapabilityGate>> gate = new LazyFact<>(Optional::empty);
     LazyFact<List<String>> unplannedMembers = new LazyFact<>(List::of);
+    ReplanTurn replan = ReplanTurn.atOnce();
     QueueTurn turn = new QueueTurn.Granted();
     Optional<ChangeContext> context = Optional.empty();
 
@@ -70,30 +66,6 @@ final class SnapshotBuilder {
     int round(InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
         return status == null || status.round == null ? 1 : status.round;
-    }
-
-    /** The round's own end; what never came to a plan does not lie about for ever either. */
-    private Optional<Instant> expires(InfrastructureChange change) {
-        ChangeStatus status = change.getStatus();
-        if (change.getSpec().stillDraft() && context.isPresent()) {
-            int hours = context.map(it -> it.settings().stack().getSpec().drafts)
-                    .map(it -> it.hours)
-                    .orElse(DraftsSpec.USUAL_HOURS);
-            return Optional.of(
-                    Instant.parse(change.getMetadata().getCreationTimestamp()).plus(Duration.ofHours(hours)));
-        }
-        if (status == null || (status.plan != null && stage == FlowPhase.PLANNING)) {
-            return Optional.empty();
-        }
-        // Advice and drafts have no approvals that could expire.
-        return status.plan == null
-                        || status.plan.expires == null
-                        || Boolean.TRUE.equals(status.observed)
-                        || draft(change) != DraftState.NONE
-                        || (change.getSpec().draft != null && !isReported(change))
-                ? Optional.of(Instant.parse(change.getMetadata().getCreationTimestamp())
-                        .plus(UNPLANNED))
-                : Optional.of(Instant.parse(status.plan.expires));
     }
 
     /** The observation of a change that has no round in progress. */
@@ -120,7 +92,7 @@ final class SnapshotBuilder {
                 Withdrawals.reason(change),
                 stage == FlowPhase.NEW ? Optional.empty() : successions.supersededBy(change),
                 Optional.ofNullable(status).flatMap(s -> WhyFailed.of(s, said)),
-                expires(change),
+                ChangeDeadline.of(change, context),
                 settings,
                 source,
                 ChangeOrigin.of(change).requested(),
@@ -149,7 +121,8 @@ final class SnapshotBuilder {
                 turn,
                 mode(status),
                 draft(change),
-                context.filter(ChangeContext::predatesGap).isPresent());
+                context.filter(ChangeContext::predatesGap).isPresent(),
+                replan);
     }
 
     /** Whether the status has this round's plan, with the review that the change needs now. */

@@ -7,12 +7,16 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ImportStatus;
+import dev.holdpoint.core.flow.LazyFact;
+import dev.holdpoint.core.flow.LinePlace;
 import dev.holdpoint.core.flow.QueuePosition;
+import dev.holdpoint.core.flow.ReplanTurn;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.StackLine;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.text.ImportCommandLine;
 import java.time.Clock;
@@ -59,6 +63,18 @@ final class StackQueue {
                 .filter(now -> new StateView(now).lastOrder() == state.lastOrder())
                 .<QueuePosition>map(now -> new QueuePosition.Clear())
                 .orElseGet(() -> new QueuePosition.Busy("another change's apply started first"));
+    }
+
+    ReplanTurn replanTurn(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        LinePlace place = StackLine.placeOf(change);
+        boolean inLine = place.blocks(clock.instant());
+        return new ReplanTurn(
+                inLine,
+                new LazyFact<>(() -> new StackLine(changes, clock)
+                        .ahead(change, place.since().filter(any -> inLine))),
+                Optional.ofNullable(status.outdatedSince).map(Instant::parse),
+                status.pullRequest != null && status.round.equals(status.pullRequest.replanRound));
     }
 
     /** Finds the import that a change on a stack with {@code existingState} waits for. */

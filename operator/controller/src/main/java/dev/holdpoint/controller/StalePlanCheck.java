@@ -32,6 +32,11 @@ record StalePlanCheck(RoundReader rounds) {
         if (stage == FlowPhase.DRAFTED && isHalfOver(context.change().getStatus().plan, now)) {
             return Basis.changed("the draft's plan would leave reviewers less than half of their time");
         }
+        if (planned
+                && ChangeDeadline.renewsRounds(context)
+                && !now.isBefore(Instant.parse(context.change().getStatus().plan.expires))) {
+            return Basis.changed("the round expired, and its approvals with it");
+        }
         if (stage == FlowPhase.APPROVED && keptRoundHasExpired(context, now)) {
             return Basis.changed("an approval that was kept from an earlier round has expired");
         }

@@ -38,6 +38,8 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
             "status.nextActor",
             "status.obstacle",
             "status.queue",
+            "status.line",
+            "status.outdatedSince",
             "status.pullRequest.state",
             "status.conditions.type",
             "status.conditions.status",
@@ -79,6 +81,8 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
         outline.phase = whole.phase;
         outline.nextActor = whole.nextActor;
         outline.obstacle = whole.obstacle;
+        outline.line = whole.line;
+        outline.outdatedSince = whole.outdatedSince;
         if (whole.pullRequest != null) {
             outline.pullRequest = new PullRequestStatus();
             outline.pullRequest.state = whole.pullRequest.state;

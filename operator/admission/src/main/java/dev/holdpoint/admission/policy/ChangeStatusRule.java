@@ -47,6 +47,7 @@ final class ChangeStatusRule {
     private static final List<String> ATTESTOR_EDGES = List.of(
             "AwaitingApproval>Approved",
             "AwaitingApproval>Rejected",
+            "Rejected>AwaitingApproval",
             "Rejected>Planning",
             "Approved>Failed",
             "Applying>Failed");
@@ -77,7 +78,7 @@ final class ChangeStatusRule {
                                 """
                                 variables.edge != 'Rejected>Planning' || variables.attestor
                                   || object.?status.?round.orValue(0) > oldObject.?status.?round.orValue(0)""", "holdpoint/F5: a rejected round is not planned again; a new round must begin"),
-                        only("attestor", "approval", "votes", "stop"),
+                        only("attestor", "approval", "votes", "stop", "rejections"),
                         only(
                                 "controller",
                                 "branch",

@@ -132,6 +132,7 @@ public final class CheckpointWriter {
         Refs refs = git.fetch();
         ReferencedChanges finished = new ReferencedChanges(history);
         Set<String> needed = new HashSet<>(finished.ofPullRequests(openNames, horizon));
+        needed.addAll(finished.ofRevisions(changes, all));
         needed.addAll(finished.inStaging(stacks, horizon));
         refs.at("refs/heads/" + repository.getSpec().baseBranch).ifPresent(base -> {
             needed.addAll(finished.onBranches(git, refs, base));

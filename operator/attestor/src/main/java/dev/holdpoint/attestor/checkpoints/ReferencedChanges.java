@@ -1,15 +1,20 @@
 package dev.holdpoint.attestor.checkpoints;
 
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.StackApply;
+import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
+import dev.holdpoint.reconcile.round.EarlierRevisions;
 import dev.holdpoint.review.derive.Soak;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,6 +65,25 @@ record ReferencedChanges(History history) {
     private static Optional<String> pullRequest(String change) {
         Matcher name = PULL_REQUEST.matcher(change);
         return name.lookingAt() ? Optional.of(name.group()) : Optional.empty();
+    }
+
+    /** A rejection follows a revision, so an open change needs the decisions on all its earlier ones. */
+    Set<String> ofRevisions(Changes changes, List<InfrastructureChange> outlines) {
+        EarlierRevisions revisions = new EarlierRevisions(changes);
+        List<VoteContext> rounds = history.proven().stream()
+                .flatMap(entry -> entry.poll().stream())
+                .toList();
+        return outlines.stream()
+                .filter(outline -> !ChangeObservation.of(outline).hasEnded())
+                .flatMap(outline ->
+                        changes
+                                .find(
+                                        outline.getMetadata().getNamespace(),
+                                        outline.getMetadata().getName())
+                                .stream())
+                .flatMap(change -> rounds.stream().filter(round -> revisions.includes(change, round)))
+                .map(round -> round.template().subject().uid())
+                .collect(Collectors.toSet());
     }
 
     /** The authors of a failed change cannot approve a pull request that has its branch. */

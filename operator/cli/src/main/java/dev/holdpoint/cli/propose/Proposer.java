@@ -2,6 +2,7 @@ package dev.holdpoint.cli.propose;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
@@ -143,6 +144,12 @@ public final class Proposer {
 
     private static boolean isRefused(InfrastructureChange change) {
         return ChangeState.phase(change) == Phase.Refused || lacksLift(change);
+    }
+
+    /** Proposing such a change again gets it a current plan at once, and loses no approval. */
+    private static boolean isOutdated(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        return status != null && status.outdatedSince != null && status.line == null && status.votes == null;
     }
 
     /** Only a newer change can use a lift. A lift edits the settings, so this one may be planning again, only to be refused again. */
@@ -378,6 +385,7 @@ public final class Proposer {
                 && ChangeState.isOpen(earlier.get())
                 && !PlanScopes.isAppliedInPart(earlier.get())
                 && !lacksLift(earlier.get())
+                && !isOutdated(earlier.get())
                 && asksTheSame(asked, earlier.get())) {
             return earlier.get();
         }

@@ -115,7 +115,9 @@ final class CommentCommands {
                     .map(plan -> new PlanCommand(
                             !plan.commit().orElse(commit).equals(commit),
                             !plan.replace().isEmpty(),
-                            !plan.scope().isWhole()));
+                            !plan.scope().isWhole(),
+                            changes.stream()
+                                    .anyMatch(it -> it.getStatus() != null && it.getStatus().outdatedSince != null)));
         }
     }
 
@@ -249,6 +251,14 @@ final class CommentCommands {
                 : PullRequestNotices.reply(CommandProblem.TOO_LATE, "");
     }
 
+    void planOutdated(Given given) {
+        reply(given.discussion(), given.plan().orElseThrow(), () -> {
+            given.changes()
+                    .forEach(change -> writer.write(change, status -> status.replanRound = change.getStatus().round));
+            return "The change is planned again as soon as no apply of its stack is running.\n";
+        });
+    }
+
     void rejectPlan(Given given, CommandProblem problem) {
         reject(given.discussion(), given.plan().orElseThrow(), problem);
     }
@@ -259,8 +269,12 @@ final class CommentCommands {
 
     /** The reply is the record that a command was carried out, so the text is computed only if there is none. */
     void reply(Discussion discussion, CommentCommand command, Supplier<String> text) {
-        String key = discussion.pull().url() + " " + command.id();
-        String marker = PullRequestNotices.replyMarker(command.id());
+        replyOnce(discussion, PullRequestNotices.replyMarker(command.id()), text);
+    }
+
+    /** @param marker the first line, which identifies the reply */
+    void replyOnce(Discussion discussion, String marker, Supplier<String> text) {
+        String key = discussion.pull().url() + " " + marker;
         long number = discussion.pull().number();
         if (answered.get(key).isEmpty()
                 && discussion.forge().comment(number, Optional.empty(), marker).isEmpty()) {

@@ -111,7 +111,11 @@ final class PullRequestPerformer {
                         .map(round -> result(it -> it.reviewersRound = round))
                         .orElse(Reply.DONE);
             case ANSWER_COMMANDS -> done(() -> parts.commands().answer(seen.commands.get()));
-            case READ_FEEDBACK -> result(Feedback.read(seen.discussion()));
+            case READ_FEEDBACK -> {
+                shown.ifPresent(it -> UncountedReviews.answer(seen.discussion(), it.changes(), parts.commands()));
+                yield result(Feedback.read(seen.discussion()));
+            }
+            case PLAN_OUTDATED -> done(() -> parts.commands().planOutdated(seen.commands.get()));
             case PLAN_UNAPPLIED ->
                 done(() -> parts.commands()
                         .reply(seen.discussion(), seen.commands.get().plan().orElseThrow(), this::planUnapplied));

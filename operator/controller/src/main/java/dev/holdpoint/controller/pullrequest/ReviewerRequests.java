@@ -35,17 +35,20 @@ final class ReviewerRequests {
         if (status.phase != Phase.AwaitingApproval || status.round.equals(status.pullRequest.reviewersRound)) {
             return Optional.empty();
         }
-        Set<String> kept = Stream.ofNullable(status.votes)
-                .flatMap(List::stream)
-                .filter(vote -> Decision.APPROVE.word().equals(vote.decision)
-                        && KeptTiers.of(context.settings().policySpecs()).contains(tier(status)))
-                .map(vote -> vote.person)
-                .collect(Collectors.toSet());
-        // These are the last round's votes until the attestor has counted. On Gitea, a request voids that person's
-        // approval.
-        if (!kept.isEmpty() && status.approvals.startsWith("0/")) {
+        // On Gitea, a request voids that person's review, and only the attestor knows which reviews still count.
+        boolean inherits = status.rejections != null
+                || status.plan.required == 0
+                || (status.round > 1
+                        && KeptTiers.of(context.settings().policySpecs()).contains(tier(status)));
+        if (status.outdatedSince != null
+                || (inherits && (!status.round.equals(status.countedRound) || status.line != null))) {
             return Optional.empty();
         }
+        Set<String> kept = Stream.ofNullable(status.votes)
+                .flatMap(List::stream)
+                .filter(vote -> inherits && Decision.APPROVE.word().equals(vote.decision))
+                .map(vote -> vote.person)
+                .collect(Collectors.toSet());
         // A new request would turn the approval of somebody who was quicker than we are back into "review requested".
         Set<ForgeAccount> done = forge.reviews(number).stream()
                 .filter(review -> review.commit().equals(shown)
@@ -76,7 +79,7 @@ final class ReviewerRequests {
     /** The people who may approve the current round; none unless it waits for approval. */
     static List<Person> eligible(ChangeContext context) {
         ChangeStatus status = context.change().getStatus();
-        if (status.phase != Phase.AwaitingApproval || status.plan.required == 0) {
+        if (status.phase != Phase.AwaitingApproval || (status.plan.required == 0 && status.rejections == null)) {
             return List.of();
         }
         Tier tier = tier(status);

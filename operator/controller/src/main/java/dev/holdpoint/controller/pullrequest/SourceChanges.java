@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /** Creates and finds the changes of ordinary pull requests. */
 final class SourceChanges {
-    static final String NAMESPACE = "holdpoint-agents";
+    static final String NAMESPACE = ChangeGroup.NAMESPACE;
 
     private static final String LABEL = ChangeGroup.LABEL;
     private static final int STACK_IN_NAME = 30;

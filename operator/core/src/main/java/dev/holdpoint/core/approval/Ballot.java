@@ -73,11 +73,14 @@ public sealed interface Ballot {
                 throw new IllegalArgumentException("a vote for another round was brought to this ballot: " + vote);
             }
         }
-        Set<String> rejected = people(votes, Decision.REJECT, recorded.rejected());
-        Set<String> withdrawn = people(votes, Decision.WITHDRAW, recorded.withdrawn());
+        List<Vote> latest = votes.stream()
+                .filter(vote -> !recorded.replaced().contains(vote.digest()))
+                .toList();
+        Set<String> rejected = people(latest, Decision.REJECT, recorded.rejected());
+        Set<String> withdrawn = people(latest, Decision.WITHDRAW, recorded.withdrawn());
         Map<String, Vote> counted = new TreeMap<>();
         Set<String> unrecorded = new TreeSet<>();
-        for (Vote vote : votes) {
+        for (Vote vote : latest) {
             if (vote.decision() != Decision.APPROVE
                     || withdrawn.contains(vote.person())
                     || rejected.contains(vote.person())

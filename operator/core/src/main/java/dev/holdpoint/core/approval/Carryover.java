@@ -31,9 +31,8 @@ public final class Carryover {
                         "it is no earlier round of this change")
                 .or(() -> unless(earlier.pins().settings().equals(current.pins().settings()), "the settings changed"))
                 .or(() -> unless(earlier.tier() == current.tier(), "the tier changed"))
-                .or(() -> unless(
-                        current.tier() == Tier.LOW || current.tier() == Tier.NORMAL,
-                        "only tiers low and normal keep approvals"))
+                .or(() ->
+                        unless(current.tier().compareTo(Tier.NORMAL) <= 0, "only tiers low and normal keep approvals"))
                 .or(() -> unless(earlier.actions().equals(current.actions()), "the planned changes differ"));
     }
 
@@ -61,6 +60,7 @@ public final class Carryover {
                         && vote.keptFrom().isEmpty()
                         && vote.decision() == Decision.APPROVE
                         && recorded.votes().contains(vote.digest())
+                        && !recorded.replaced().contains(vote.digest())
                         && !recorded.withdrawn().contains(vote.person())
                         && recorded.rejected().isEmpty())
                 .map(vote -> vote.keptFor(current))

@@ -6,9 +6,9 @@ import java.util.Optional;
 /** One person's decision on one round. */
 public enum Decision {
     APPROVE("approve"),
-    /** Ends the round; stays, even if its tag is deleted. */
+    /** Blocks the change until this person approves or withdraws, even if its tag is deleted. */
     REJECT("reject"),
-    /** Takes this person's approval back for this round; stays, even if its tag is deleted. */
+    /** Takes this person's approval or rejection back; stays, even if its tag is deleted. */
     WITHDRAW("withdraw");
 
     private final String word;

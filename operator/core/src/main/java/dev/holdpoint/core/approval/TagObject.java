@@ -6,13 +6,13 @@ import java.util.regex.Pattern;
 
 /**
  * One signed annotated tag, taken apart from its raw bytes. Strict: these four header lines and no other, in this
- * order; one signature, at the very end; ASCII but for the tagger's line, which means nothing to us (git lets anyone
+ * order; one signature, at the very end; ASCII but for the tagger's line, which identifies nobody (git lets anyone
  * write any name and date there).
  *
  * @param object the id that the tag points at
  * @param type what it points at, for votes {@code commit}
  * @param tag the tag's own name, without {@code refs/tags/}
- * @param tagger the raw line, for display only
+ * @param tagger the raw line; see {@link TagOrder}
  * @param message from after the blank line to before the signature
  * @param signature armored, with its line end
  */

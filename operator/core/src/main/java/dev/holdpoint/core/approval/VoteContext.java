@@ -12,9 +12,20 @@ import java.util.Set;
  * @param stack the stack that would change
  * @param origin the requester and the authors of the change
  * @param basis present if the stack's policies keep approvals
+ * @param content empty in an entry of an earlier release
  */
 public record VoteContext(
-        ApprovalStatement template, String previewCommit, String stack, Origin origin, Optional<RoundBasis> basis) {
+        ApprovalStatement template,
+        String previewCommit,
+        String stack,
+        Origin origin,
+        Optional<RoundBasis> basis,
+        Optional<RoundContent> content) {
+    public VoteContext(
+            ApprovalStatement template, String previewCommit, String stack, Origin origin, Optional<RoundBasis> basis) {
+        this(template, previewCommit, stack, origin, basis, Optional.empty());
+    }
+
     /** A round whose approvals are never kept. */
     public VoteContext(ApprovalStatement template, String previewCommit, String stack, Origin origin) {
         this(template, previewCommit, stack, origin, Optional.empty());
@@ -24,6 +35,10 @@ public record VoteContext(
     public VoteContext alsoBarring(Origin later) {
         Set<String> emails = new HashSet<>(origin.emails());
         emails.addAll(later.emails());
-        return new VoteContext(template, previewCommit, stack, new Origin(origin.requester(), emails), basis);
+        return new VoteContext(template, previewCommit, stack, new Origin(origin.requester(), emails), basis, content);
+    }
+
+    public VoteContext with(Optional<RoundContent> known) {
+        return new VoteContext(template, previewCommit, stack, origin, basis, known);
     }
 }

@@ -53,7 +53,7 @@ public final class AttestFlow {
             return waits(OBSERVES, Actor.HOLDPOINT);
         }
         if (seen.basis().stale().isPresent()) {
-            return waits(seen.basis().stale().get(), Actor.HOLDPOINT);
+            return outdated(seen);
         }
         return switch (seen.derived()) {
             case PreviewCheck.None none -> rendering(seen);
@@ -61,6 +61,40 @@ public final class AttestFlow {
             case PreviewCheck.Differs differs -> alarm(differs.what());
             case PreviewCheck.Same same -> counting(seen);
         };
+    }
+
+    /** An outdated round gets no order. Its decisions still count: for a rejection, and for a place in the line. */
+    private static FlowDecision<AttestStep> outdated(AttestSnapshot seen) {
+        if (seen.unrecorded() > 0) {
+            return recordVotes();
+        }
+        return switch (seen.ballot()) {
+            case BallotView.Denied denied -> denied(seen, denied);
+            case BallotView any
+            when seen.stage() == FlowPhase.REJECTED ->
+                seen.others().everRejected()
+                        ? reopen()
+                        : waits(seen.basis().stale().orElseThrow(), Actor.HOLDPOINT);
+            case BallotView.Pending pending
+            when seen.others().ahead().get().isEmpty() ->
+                waits(seen.basis().stale().orElseThrow(), Actor.HOLDPOINT);
+            case BallotView.Pending pending ->
+                seen.others().approvable()
+                        ? waits(
+                                ReplanTurn.message(false) + ". An approval of it is kept if the effects stay the same",
+                                Actor.APPROVERS)
+                        : waits(ReplanTurn.message(false) + ". Approve the new plan then", Actor.HOLDPOINT);
+            case BallotView.Granted granted -> waits(ReplanTurn.message(true), Actor.HOLDPOINT);
+            case BallotView.Covered covered -> waits(ReplanTurn.message(true), Actor.HOLDPOINT);
+        };
+    }
+
+    private static FlowDecision<AttestStep> recordVotes() {
+        return decision(new AttestStep.RecordVotes(), "recording new approvals and rejections", Actor.HOLDPOINT);
+    }
+
+    private static FlowDecision<AttestStep> reopen() {
+        return decision(new AttestStep.MarkReopened(), "the rejection has ended", Actor.HOLDPOINT);
     }
 
     /** Both roles derive the same from the same; whoever could make them differ writes in the operator's name. */
@@ -107,10 +141,12 @@ public final class AttestFlow {
 
     private static FlowDecision<AttestStep> counting(AttestSnapshot seen) {
         if (seen.unrecorded() > 0) {
-            return decision(new AttestStep.RecordVotes(), "recording new approvals and rejections", Actor.HOLDPOINT);
+            return recordVotes();
         }
         return switch (seen.ballot()) {
             case BallotView.Denied denied -> denied(seen, denied);
+            case BallotView any
+            when seen.stage() == FlowPhase.REJECTED && seen.others().everRejected() -> reopen();
             case BallotView.Pending pending ->
                 waits("waiting for approvals: " + pending.counted() + " of " + pending.required(), Actor.APPROVERS);
             case BallotView.Granted granted -> granting(seen, "approved");
@@ -141,9 +177,16 @@ public final class AttestFlow {
             return waits(why + ", and held back: " + seen.heldBack().get(), Actor.REQUESTER);
         }
         if (order.isEmpty()) {
-            return seen.groupHold()
-                    .get()
-                    .map(hold -> waits(hold.because(), hold.next()))
+            Optional<Hold> group = seen.groupHold().get();
+            Optional<String> ahead =
+                    group.filter(hold -> hold.next() != Actor.HOLDPOINT).isPresent()
+                            ? Optional.empty()
+                            : seen.others().ahead().get();
+            return ahead.map(first -> decision(
+                            new AttestStep.AwaitLine(),
+                            "approved, and in line: " + first + " goes first",
+                            Actor.HOLDPOINT))
+                    .or(() -> group.map(hold -> waits(hold.because(), hold.next())))
                     .orElseGet(() -> decision(
                             new AttestStep.NumberOrder(),
                             why + "; recording the apply order in the ledger",

@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param groupHold why the other stacks that are planned together with this one delay its order
  * @param stop whether a person has stopped the apply
  * @param mode whether the stack only observes
+ * @param others earlier rejections, and the stack's line
  */
 public record AttestSnapshot(
         FlowPhase stage,
@@ -50,4 +51,5 @@ public record AttestSnapshot(
         boolean unmerged,
         LazyFact<Optional<Hold>> groupHold,
         StopView stop,
-        StackMode mode) {}
+        StackMode mode,
+        RoundView others) {}

@@ -23,6 +23,12 @@ public sealed interface AttestStep {
     /** Move the change to Rejected. */
     record MarkRejected() implements AttestStep {}
 
+    /** Move the change back to AwaitingApproval, because all who rejected it have approved or withdrawn. */
+    record MarkReopened() implements AttestStep {}
+
+    /** Wait for the changes that come first in the stack's line. */
+    record AwaitLine() implements AttestStep {}
+
     /** Let a new round begin, though this one was rejected: more people than the quorum want it, on record. */
     record MarkOverruled() implements AttestStep {}
 

@@ -34,7 +34,7 @@ import java.util.Optional;
  * @param merged whether the edits are on the base branch
  * @param cleaned whether the branch and tags are deleted
  * @param recorded whether the ledger records the end of this change
- * @param rejected whether the ledger records a rejection of this round, which ends the round
+ * @param rejected whether the ledger has decisions on this round, which is in Planning only if a rejection was overruled
  * @param unrecordedRefusal whether the round was refused and the ledger does not record that yet
  * @param pullRequestUnread whether the repository has a forge and the pull request is missing or cannot be read
  * @param pullRequestOpen whether the pull request is open
@@ -46,6 +46,7 @@ import java.util.Optional;
  * @param mode whether the stack only observes
  * @param draft whether the change is a draft
  * @param predatesGap whether the signers have continued after lost ledger entries since the change was created
+ * @param replan when an outdated plan is made again
  */
 public record ControllerSnapshot(
         FlowPhase stage,
@@ -82,4 +83,5 @@ public record ControllerSnapshot(
         QueueTurn turn,
         StackMode mode,
         DraftState draft,
-        boolean predatesGap) {}
+        boolean predatesGap,
+        ReplanTurn replan) {}

@@ -38,11 +38,11 @@ public final class Flow {
                         .merged()
                         .map(outcome -> decision(new Step.End(FlowPhase.SUPERSEDED), outcome, Actor.NOBODY))
                         .orElseGet(() -> early(seen, now, PlanningFlow::decide));
-            case REFUSED -> early(seen, now, Flow::refused);
-            case AWAITING_APPROVAL -> early(seen, now, Flow::awaiting);
+            case REFUSED -> early(seen, now, it -> refused(it, now));
+            case AWAITING_APPROVAL -> early(seen, now, it -> awaiting(it, now));
             case REVIEWED -> early(seen, now, ObserveFlow::reviewed);
             case DRAFTED -> early(seen, now, DraftFlow::drafted);
-            case REJECTED -> early(seen, now, Flow::rejected);
+            case REJECTED -> early(seen, now, it -> rejected(it, now));
             case APPROVED -> early(seen, now, Flow::approved);
             case APPLYING -> decision(new Step.Wait(), "the apply run holds the lock", Actor.HOLDPOINT);
             case APPLIED -> EndFlow.applied(seen, now);
@@ -148,7 +148,7 @@ public final class Flow {
     }
 
     /** The attestor finds a refusal by the round that stands in the status, so no other begins before it is recorded. */
-    private static FlowDecision<Step> refused(ControllerSnapshot seen) {
+    private static FlowDecision<Step> refused(ControllerSnapshot seen, Instant now) {
         if (seen.unrecordedRefusal()) {
             return decision(new Step.Wait(), "refused; waiting for the attestor to record it", Actor.HOLDPOINT);
         }
@@ -163,14 +163,14 @@ public final class Flow {
             case NONE ->
                 seen.mode() == StackMode.OBSERVE
                         ? ObserveFlow.stays(seen, ObserveFlow.REFUSED, Actor.REQUESTER)
-                        : newRound(seen, refused, Actor.REQUESTER);
+                        : afterLine(seen, now, refused, Actor.REQUESTER);
         };
     }
 
-    private static FlowDecision<Step> awaiting(ControllerSnapshot seen) {
+    private static FlowDecision<Step> awaiting(ControllerSnapshot seen, Instant now) {
         return seen.mode() == StackMode.OBSERVE
                 ? ObserveFlow.replan(seen)
-                : lost(seen).orElseGet(() -> newRound(seen, "waiting for approvals", Actor.APPROVERS));
+                : lost(seen).orElseGet(() -> afterLine(seen, now, "waiting for approvals", Actor.APPROVERS));
     }
 
     /**
@@ -188,10 +188,24 @@ public final class Flow {
         return why.map(it -> decision(new Step.BeginPlanning(seen.round() + 1), it, Actor.HOLDPOINT));
     }
 
-    private static FlowDecision<Step> rejected(ControllerSnapshot seen) {
+    private static FlowDecision<Step> rejected(ControllerSnapshot seen, Instant now) {
         return seen.mode() == StackMode.OBSERVE
                 ? ObserveFlow.replan(seen)
-                : newRound(seen, "rejected by a reviewer", Actor.REQUESTER);
+                : afterLine(seen, now, "rejected by a reviewer", Actor.REQUESTER);
+    }
+
+    /** The next apply would outdate a new plan of the same edits again, so that plan waits for its turn. */
+    private static FlowDecision<Step> afterLine(ControllerSnapshot seen, Instant now, String otherwise, Actor who) {
+        boolean outdated = seen.source() instanceof SourceStatus.Moved moved
+                ? moved.byBase()
+                : seen.basis().stale().isPresent();
+        if (!outdated || seen.replan().hasCome(now)) {
+            return newRound(seen, otherwise, who);
+        }
+        String message = ReplanTurn.message(seen.replan().inLine());
+        return who == Actor.REQUESTER
+                ? decision(new Step.AwaitLine(), otherwise + "; " + message, who)
+                : decision(new Step.AwaitLine(), message, Actor.HOLDPOINT);
     }
 
     /** A round ends when its inputs, its settings or its state change, and only then. */

@@ -84,20 +84,21 @@ public record GroupFlow(List<GroupMember> members) {
      * nothing in the group waits for people.
      */
     public Optional<Hold> beforeOrder(String stack) {
-        boolean started = members.stream().anyMatch(it -> STARTED.contains(it.progress()));
+
         Optional<GroupMember> own =
                 members.stream().filter(it -> it.stack().equals(stack)).findFirst();
-        if (started && own.filter(it -> it.progress() == Progress.STOPPED).isPresent()) {
+        if (hasStarted() && own.filter(it -> it.progress() == Progress.STOPPED).isPresent()) {
             return Optional.of(new Hold(
                     "approved, and not applied: the pull request's applies were stopped; plan it again to continue",
                     Actor.REQUESTER));
         }
-        List<GroupMember> unready = members.stream()
-                .filter(it -> !started && !it.stack().equals(stack) && !isReady(it))
-                .filter(it -> !own.flatMap(GroupMember::skips).equals(Optional.of(it.stack())))
-                .toList();
+        List<GroupMember> unready = unready(stack);
         if (!unready.isEmpty()) {
-            return Optional.of(hold("approved; no stack is applied until all are approved: ", unready));
+            return Optional.of(hold(
+                    areOthersApproved(stack)
+                            ? "approved; no stack is applied until all are next in line: "
+                            : "approved; no stack is applied until all are approved: ",
+                    unready));
         }
         List<GroupMember> before =
                 upstreams(stack).filter(it -> it.progress() != Progress.APPLIED).toList();
@@ -108,6 +109,35 @@ public record GroupFlow(List<GroupMember> members) {
                                 ? "approved; applied after the stacks whose outputs it reads: "
                                 : "approved; staging goes first: ",
                         before));
+    }
+
+    public boolean hasStarted() {
+        return members.stream().anyMatch(it -> STARTED.contains(it.progress()));
+    }
+
+    /** Whether an approved stack takes a place in its line, because no other lacks an approval. */
+    public boolean areOthersApproved(String stack) {
+        return unready(stack).stream().allMatch(it -> it.progress() == Progress.IN_LINE);
+    }
+
+    /** Whether a stack follows one that waits for people, checks or time. */
+    public boolean followsDelayed(String stack) {
+        return upstreams(stack)
+                .anyMatch(it ->
+                        it.progress() != Progress.APPLIED && it.progress() != Progress.IN_LINE && !isUnderWay(it));
+    }
+
+    private List<GroupMember> unready(String stack) {
+        Optional<String> skipped = members.stream()
+                .filter(it -> it.stack().equals(stack))
+                .findFirst()
+                .flatMap(GroupMember::skips);
+        return hasStarted()
+                ? List.of()
+                : members.stream()
+                        .filter(it ->
+                                !it.stack().equals(stack) && !isReady(it) && !skipped.equals(Optional.of(it.stack())))
+                        .toList();
     }
 
     private static boolean isReady(GroupMember member) {
@@ -167,7 +197,7 @@ public record GroupFlow(List<GroupMember> members) {
         return switch (progress) {
             case UNPLANNABLE, DRAFTED, FAILED, STOPPED -> Actor.REQUESTER;
             case UNAPPROVED -> Actor.APPROVERS;
-            case PLANNING, APPROVED, DELAYED, STARTING, APPLYING, APPLIED, REVIEWED -> Actor.HOLDPOINT;
+            case PLANNING, IN_LINE, APPROVED, DELAYED, STARTING, APPLYING, APPLIED, REVIEWED -> Actor.HOLDPOINT;
         };
     }
 }

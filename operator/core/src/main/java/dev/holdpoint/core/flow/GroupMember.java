@@ -36,6 +36,8 @@ public record GroupMember(
         UNPLANNABLE("cannot be planned"),
         DRAFTED("a draft"),
         UNAPPROVED("waiting for approval"),
+        /** Approved, and behind other changes of its stack or being planned again after them. */
+        IN_LINE("approved, and in line"),
         APPROVED("approved"),
         /** Approved, and waiting for a reason of its own, such as an apply window. */
         DELAYED("approved, and delayed"),

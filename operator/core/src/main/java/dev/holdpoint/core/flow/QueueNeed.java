@@ -34,6 +34,7 @@ public enum QueueNeed {
             case Step.Refuse refuse -> LEAVE;
             case Step.FollowMembers follow -> LEAVE;
             case Step.AwaitPermission wait -> LEAVE;
+            case Step.AwaitLine wait -> LEAVE;
             case Step.AwaitGroup wait -> LEAVE;
             case Step.AwaitPullRequest wait -> LEAVE;
             case Step.StartApply apply -> LEAVE;

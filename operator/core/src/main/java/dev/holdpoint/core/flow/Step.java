@@ -73,6 +73,9 @@ public sealed interface Step {
     /** Wait for a turn in the plan queue. */
     record AwaitTurn() implements Step {}
 
+    /** Leave an outdated plan as it is while approved changes of the stack are applied. */
+    record AwaitLine() implements Step {}
+
     /** Wait for an update of the pull request. */
     record AwaitPullRequest() implements Step {}
 

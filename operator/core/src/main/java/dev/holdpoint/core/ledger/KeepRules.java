@@ -37,7 +37,8 @@ public record KeepRules(History history, VoteContext earlier, VoteContext curren
                 withdrawn.addAll(history.recorded(uid, round).withdrawn());
             }
         }
-        return new Recorded(history.recorded(uid, earlier.template().round()).votes(), rejected, withdrawn);
+        Recorded own = history.recorded(uid, earlier.template().round());
+        return new Recorded(own.votes(), rejected, withdrawn, own.replaced());
     }
 
     private Optional<String> rejection() {

@@ -1,6 +1,5 @@
 package dev.holdpoint.core.ledger;
 
-import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.VoteContext;
@@ -8,7 +7,6 @@ import dev.holdpoint.core.digest.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -100,12 +98,6 @@ final class ProvenHistory implements History {
         return log().newest(new EntryLog.Key.Change(changeUid), type).toList().reversed();
     }
 
-    private List<VoteRecorded> votes(String changeUid, int round) {
-        return of(changeUid, VoteRecorded.class).stream()
-                .filter(vote -> vote.poll().template().round() == round)
-                .toList();
-    }
-
     @Override
     public List<VoteContext> polls(String changeUid) {
         SortedMap<Integer, VoteContext> byRound = new TreeMap<>();
@@ -136,37 +128,11 @@ final class ProvenHistory implements History {
 
     @Override
     public Recorded recorded(String changeUid, int round) {
-        Set<Sha256> votes = new HashSet<>();
-        Set<String> rejected = new HashSet<>();
-        Set<String> withdrawn = new HashSet<>();
-        for (VoteRecorded vote : votes(changeUid, round)) {
-            votes.add(vote.digest());
-            switch (vote.decision()) {
-                case APPROVE -> {}
-                case REJECT -> rejected.add(vote.person());
-                case WITHDRAW -> withdrawn.add(vote.person());
-            }
-        }
-        for (ReviewWitnessed seen : reviews(changeUid, round)) {
-            votes.add(seen.review().digest());
-            if (seen.review().decision() == Decision.REJECT) {
-                rejected.add(seen.person());
-            }
-        }
-        return new Recorded(votes, rejected, withdrawn);
+        return decisions(changeUid).recorded(round);
     }
 
-    /** People whose recorded approve nobody took back. */
-    Set<String> standingApprovals(String changeUid, int round) {
-        Set<String> standing = new HashSet<>();
-        votes(changeUid, round).stream()
-                .filter(vote -> vote.decision() == Decision.APPROVE)
-                .forEach(vote -> standing.add(vote.person()));
-        reviews(changeUid, round).forEach(seen -> standing.add(seen.person()));
-        Recorded recorded = recorded(changeUid, round);
-        standing.removeAll(recorded.withdrawn());
-        standing.removeAll(recorded.rejected());
-        return standing;
+    DecisionLog decisions(String changeUid) {
+        return new DecisionLog(changeUid, of(changeUid, Fact.class));
     }
 
     @Override

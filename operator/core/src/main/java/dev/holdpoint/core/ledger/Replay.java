@@ -10,6 +10,7 @@ import dev.holdpoint.core.digest.Sha256;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -103,12 +104,14 @@ final class Replay {
         if (history.ended(uid)) {
             return Optional.of("the change had ended before");
         }
-        Set<String> rejected = history.recorded(uid, round).rejected();
+        Set<String> rejected = history.recorded(uid, round)
+                .alsoRejectedBy(earlierRejecters(approved))
+                .rejected();
         if (!rejected.isEmpty()) {
             return Optional.of("the round was rejected by " + String.join(", ", rejected));
         }
         Set<String> unheard = new HashSet<>(approved.ballot().approvers());
-        unheard.removeAll(history.standingApprovals(uid, round));
+        unheard.removeAll(history.decisions(uid).approvers(round));
         for (KeptRound kept : approved.ballot().kept()) {
             Optional<String> problem = kept(approved, kept);
             if (problem.isPresent()) {
@@ -126,6 +129,29 @@ final class Replay {
                         + approved.ballot().quorum().required() + " were required");
     }
 
+    /** A rejection of an earlier release, which has no content, ended with its round. */
+    private List<String> earlierRejecters(PlanApproved approved) {
+        String uid = approved.template().subject().uid();
+        boolean automatic = approved.ballot().cover().isPresent();
+        // An order without a vote in its own round has the edits of the round from which it keeps approvals.
+        return history.polls(uid).reversed().stream()
+                .filter(poll -> automatic
+                        || poll.template().round() == approved.template().round()
+                        || approved.ballot().kept().stream()
+                                .anyMatch(
+                                        kept -> kept.round() == poll.template().round()))
+                .limit(1)
+                .flatMap(poll -> history
+                        .decisions(uid)
+                        .rejections(
+                                approved.poll(poll.origin()).with(poll.content()),
+                                approved.ballot().quorum().required())
+                        .stream())
+                .filter(it -> it.poll().content().isPresent() && (automatic || it.blocks()))
+                .map(Rejection::person)
+                .toList();
+    }
+
     private Optional<String> kept(PlanApproved approved, KeptRound kept) {
         String uid = approved.template().subject().uid();
         Optional<VoteContext> earlier = history.polls(uid).stream()
@@ -141,7 +167,7 @@ final class Replay {
         if (rules.carryover() instanceof Parsed.Bad<Carryover>(var reason)) {
             return Optional.of(reason);
         }
-        Set<String> standing = history.standingApprovals(uid, kept.round());
+        Set<String> standing = history.decisions(uid).approvers(kept.round());
         standing.removeAll(rules.recorded().withdrawn());
         return wrongUnless(
                 standing.containsAll(kept.approvers()), "one of them is not recorded, or was withdrawn or dismissed");

@@ -2,6 +2,7 @@ package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.RoundBasis;
+import dev.holdpoint.core.approval.RoundContent;
 import dev.holdpoint.core.approval.VoteContext;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -25,7 +26,9 @@ final class VoteContextRecord {
                 in.text("Preview-Commit"),
                 in.text("Stack"),
                 new Origin(lines[0], emails),
-                readBasis(in));
+                readBasis(in),
+                in.optional("Edits-SHA256")
+                        .map(any -> new RoundContent(in.digest("Edits-SHA256"), in.digest("Shown-SHA256"))));
     }
 
     static Optional<RoundBasis> readBasis(FactReader in) {
@@ -55,6 +58,10 @@ final class VoteContextRecord {
         fields.put("Preview-Commit", poll.previewCommit());
         fields.put("Plan-SHA256", poll.template().pins().plan().hex());
         poll.basis().ifPresent(basis -> addFields(basis, fields));
+        poll.content().ifPresent(content -> {
+            fields.put("Edits-SHA256", content.edits().hex());
+            fields.put("Shown-SHA256", content.effects().hex());
+        });
         return fields;
     }
 

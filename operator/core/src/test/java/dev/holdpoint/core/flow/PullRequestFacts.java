@@ -148,7 +148,8 @@ record PullRequestFacts(Map<String, String> facts) {
 
     private LazyFact<Optional<PlanCommand>> command() {
         return new LazyFact<>(() -> text("command")
-                .map(it -> new PlanCommand(it.equals("commit"), it.equals("replace"), it.equals("target"))));
+                .map(it -> new PlanCommand(
+                        it.equals("commit"), it.equals("replace"), it.equals("target"), it.equals("outdated"))));
     }
 
     private List<WithdrawalReason> reasons(String name) {

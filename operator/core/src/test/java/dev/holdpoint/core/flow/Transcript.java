@@ -100,7 +100,12 @@ final class Transcript {
                 },
                 mode(f),
                 DraftState.valueOf(f.getOrDefault("draft", "NONE")),
-                "yes".equals(f.get("gap")));
+                "yes".equals(f.get("gap")),
+                new ReplanTurn(
+                        "yes".equals(f.get("placed")),
+                        new LazyFact<>(() -> expensive(f, "ahead")),
+                        Optional.ofNullable(f.get("outdated")).map(Instant::parse),
+                        "yes".equals(f.get("requested"))));
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {
@@ -128,7 +133,12 @@ final class Transcript {
                         expensive(f, "stop").map(words -> new StopView.Stop(words, words.contains("kill"))),
                         "yes".equals(f.get("marked")),
                         new LazyFact<>(() -> expensive(f, "request").isPresent())),
-                mode(f));
+                mode(f),
+                new RoundView(
+                        List.of(),
+                        "yes".equals(f.get("answered")),
+                        "yes".equals(f.get("approvable")),
+                        new LazyFact<>(() -> expensive(f, "ahead"))));
     }
 
     private static StackMode mode(Map<String, String> f) {

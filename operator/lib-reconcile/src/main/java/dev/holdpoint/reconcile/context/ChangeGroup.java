@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.StagingState;
+import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.GroupMember.Progress;
@@ -33,6 +34,9 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
 
     /** Names the pull request. An admission policy reserves this prefix for the operator. */
     public static final String LABEL = "holdpoint.dev/pull-request";
+
+    /** Where the changes of pull requests are. */
+    public static final String NAMESPACE = "holdpoint-agents";
 
     private static final String ENGINE_ERROR = "configuration-wrong";
 
@@ -69,6 +73,15 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
 
     public static String stack(InfrastructureChange change) {
         return change.getSpec().stacks.getFirst();
+    }
+
+    /** The number of the pull request that a change came from, or else of its own. */
+    public static Optional<Long> pullRequest(InfrastructureChange change) {
+        return Optional.ofNullable(change.getSpec().source.pullRequest)
+                .map(it -> it.number)
+                .or(() -> Optional.ofNullable(change.getStatus())
+                        .map(it -> it.pullRequest)
+                        .map(it -> it.number));
     }
 
     public static Phase phase(InfrastructureChange change) {
@@ -138,7 +151,7 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
         boolean withdrawn = Withdrawals.reason(change).isPresent();
         ChangeStatus status = change.getStatus();
         return switch (phase(change)) {
-            case Pending, Open, Planning -> withdrawn ? Progress.STOPPED : Progress.PLANNING;
+            case Pending, Open, Planning -> withdrawn ? Progress.STOPPED : planning(status);
             case AwaitingApproval -> withdrawn ? Progress.STOPPED : approval(status);
             case Refused -> !withdrawn && isEngineError(status) ? Progress.UNPLANNABLE : Progress.STOPPED;
             case Drafted ->
@@ -152,9 +165,17 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
         };
     }
 
+    private static Progress planning(ChangeStatus status) {
+        return status != null && status.line != null && Actor.HOLDPOINT.word().equals(status.nextActor)
+                ? Progress.IN_LINE
+                : Progress.PLANNING;
+    }
+
     private static Progress approval(ChangeStatus status) {
         if (status.group == null || !status.round.equals(status.group.approvedRound)) {
-            return Progress.UNAPPROVED;
+            return status.line == null
+                    ? Progress.UNAPPROVED
+                    : status.line.yieldsAt == null ? Progress.IN_LINE : Progress.DELAYED;
         }
         return Objects.equals(status.group.delayed, true) ? Progress.DELAYED : Progress.APPROVED;
     }

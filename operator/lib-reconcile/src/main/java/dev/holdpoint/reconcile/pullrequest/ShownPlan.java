@@ -26,13 +26,18 @@ public record ShownPlan(String json, String diff) {
     /** Reads the current round's preview commit; empty if there is none. */
     public static Optional<ShownPlan> of(Repository repository, InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
-        String folder = RoundDerivation.folder(change);
         return Optional.ofNullable(status.plan)
-                .filter(plan -> plan.round.equals(status.round) && repository.contains(plan.head, plan.head))
-                .flatMap(plan -> repository
-                        .file(plan.head, folder + "plan.json")
-                        .flatMap(json ->
-                                repository.file(plan.head, folder + "REVIEW.md").map(review -> of(json, review))));
+                .filter(plan -> plan.round.equals(status.round))
+                .flatMap(plan -> at(repository, change, plan.head));
+    }
+
+    /** Empty if the preview commit is not here. */
+    public static Optional<ShownPlan> at(Repository repository, InfrastructureChange change, String preview) {
+        String folder = RoundDerivation.folder(change);
+        return Optional.of(preview)
+                .filter(it -> repository.contains(it, it))
+                .flatMap(it -> repository.file(it, folder + "plan.json"))
+                .flatMap(json -> repository.file(preview, folder + "REVIEW.md").map(review -> of(json, review)));
     }
 
     /** The value of {@code status.plan.effects}. */

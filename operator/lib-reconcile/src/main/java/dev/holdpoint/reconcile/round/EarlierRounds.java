@@ -59,14 +59,21 @@ public final class EarlierRounds {
 
     /** Remembers a round whose published review equals the caller's own, so that a vote can be recorded after the round's end. */
     public void remember(VoteContext poll) {
-        if (poll.basis().isPresent()) {
-            String uid = poll.template().subject().uid();
-            Stream<VoteContext> before =
-                    verified.get(uid).orElse(List.of()).stream().filter(it -> round(it) < round(poll));
-            verified.put(
-                    uid,
-                    Stream.concat(Stream.of(poll), before).limit(REMEMBERED).toList());
-        }
+        String uid = poll.template().subject().uid();
+        Stream<VoteContext> before =
+                verified.get(uid).orElse(List.of()).stream().filter(it -> round(it) < round(poll));
+        verified.put(
+                uid, Stream.concat(Stream.of(poll), before).limit(REMEMBERED).toList());
+    }
+
+    /** A round whose review an attestor found to match its plan. The ledger has a basis for no other. */
+    Optional<VoteContext> verified(ChangeContext context, int round) {
+        return Stream.concat(
+                        context.history().polls(context.uid()).stream()
+                                .filter(poll -> poll.basis().isPresent()),
+                        verified.get(context.uid()).orElse(List.of()).stream())
+                .filter(poll -> round(poll) == round)
+                .findFirst();
     }
 
     /** The basis of a round; empty if the policies keep no approvals, or if the round is no plain apply of its own edits. */
@@ -185,19 +192,12 @@ public final class EarlierRounds {
         });
     }
 
-    /** The signed rejections and withdrawals in Git, from the earlier round up to the one before the current. */
+    /** The signed rejections and withdrawals that only Git has, from the earlier round up to the one before the current. */
     private static List<Dissent> dissent(ChangeContext context, VoteContext earlier, VoteContext current) {
         List<Dissent> found = new ArrayList<>();
         for (int round = round(earlier); round < round(current); round++) {
-            String prefix = context.tagPrefix() + "r" + round + "/";
-            RoundJudge.demandAllRead(context.refs(), prefix);
-            context.repository()
-                    .tags(context.refs(), prefix)
-                    .forEach(tag -> Dissent.of(
-                                    tag,
-                                    current.template().subject(),
-                                    context.settings().roster())
-                            .ifPresent(found::add));
+            RoundJudge.demandAllRead(context.refs(), LateRejections.prefix(context, round));
+            found.addAll(LateRejections.unrecorded(context, round).values());
         }
         return found;
     }

@@ -1,9 +1,14 @@
 package dev.holdpoint.reconcile.round;
 
 import dev.holdpoint.core.approval.Vote;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Fact;
+import dev.holdpoint.core.ledger.VoteRecorded;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The contribution of a change's earlier rounds to the current one.
@@ -14,4 +19,15 @@ import java.util.Optional;
  */
 public record KeptApprovals(List<Vote> votes, List<Fact> unrecorded, Optional<String> lost) {
     public static final KeptApprovals NONE = new KeptApprovals(List.of(), List.of(), Optional.empty());
+
+    /** With further entries that earlier rounds lack. Each tag is recorded once. */
+    KeptApprovals and(List<Fact> late) {
+        Set<Sha256> tags = new HashSet<>();
+        return new KeptApprovals(
+                votes,
+                Stream.concat(unrecorded.stream(), late.stream())
+                        .filter(fact -> !(fact instanceof VoteRecorded vote) || tags.add(vote.digest()))
+                        .toList(),
+                lost);
+    }
 }

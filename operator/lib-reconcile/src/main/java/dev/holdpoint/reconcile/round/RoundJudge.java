@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.round;
 
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.AutoApproval;
@@ -12,8 +13,11 @@ import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.ledger.DecisionLog;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.Rejection;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.Refs;
@@ -24,6 +28,7 @@ import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.SplitRules;
+import dev.holdpoint.reconcile.pullrequest.ShownPlan;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundLock;
 import dev.holdpoint.review.derive.RoundSources;
@@ -36,6 +41,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Compares the published preview with the caller's own derivation, and counts the votes. The attestor and the apply pod
@@ -44,7 +51,16 @@ import java.util.Set;
 public final class RoundJudge {
     private final CommitSignatures signatures;
 
+    private final BiPredicate<InfrastructureChange, VoteContext> revises;
+
+    /** For an apply pod, which reads no change but its own. */
     public RoundJudge(CommitSignatures signatures) {
+        this(signatures, (change, round) -> false);
+    }
+
+    /** @param revises whether a round belongs to an earlier revision of a change */
+    public RoundJudge(CommitSignatures signatures, BiPredicate<InfrastructureChange, VoteContext> revises) {
+        this.revises = revises;
         this.signatures = signatures;
     }
 
@@ -148,7 +164,12 @@ public final class RoundJudge {
                 standing.head(),
                 context.stack(),
                 new Origin(context.change().getSpec().requester, standing.emails()),
-                EarlierRounds.basis(context, standing, sources, preview));
+                EarlierRounds.basis(context, standing, sources, preview),
+                Optional.of(PublishedRounds.content(
+                        context,
+                        standing.sourceCommit(),
+                        ShownPlan.of(
+                                preview.derived().planJson(), preview.derived().review()))));
         String prefix = preview.template().tagPrefix();
         demandAllRead(context.refs(), prefix);
         List<SignedTag> tags = context.repository().tags(context.refs(), prefix);
@@ -163,18 +184,29 @@ public final class RoundJudge {
                 facts.fit(poll.template()) && now.isBefore(poll.template().expires())
                         ? earlier.keep(context, standing, sources, poll, reviews, now)
                         : KeptApprovals.NONE;
-        return counted(
-                context,
-                poll,
-                tags,
-                reviews,
-                kept,
-                new VoteCount.Standing(
-                        facts,
-                        context.history().recorded(context.uid(), plan.getSpec().round),
-                        preview.derived().quorum(),
-                        cover(context, preview, facts, now)),
-                now);
+        kept = kept.and(new LateRejections(context, earlier, now).before(plan.getSpec().round));
+        Quorum quorum = preview.derived().quorum();
+        List<Rejection> rejections = decisions(context, kept.unrecorded()).rejections(poll, quorum.required());
+        Recorded recorded = context.history()
+                .recorded(context.uid(), plan.getSpec().round)
+                .alsoRejectedBy(rejections.stream()
+                        .filter(Rejection::blocks)
+                        .map(Rejection::person)
+                        .toList());
+        Optional<AutoApproval> cover = rejections.isEmpty() ? cover(context, preview, facts, now) : Optional.empty();
+        return counted(context, poll, tags, reviews, kept, new VoteCount.Standing(facts, recorded, quorum, cover), now);
+    }
+
+    /** The recorded decisions on a change and its earlier revisions, followed by these. */
+    public DecisionLog decisions(ChangeContext context, List<Fact> unrecorded) {
+        Stream<Fact> recorded = context.history().proven().stream()
+                .filter(entry -> entry.poll()
+                        .filter(poll -> poll.template().subject().uid().equals(context.uid())
+                                || revises.test(context.change(), poll))
+                        .isPresent())
+                .map(Proven::fact);
+        return new DecisionLog(
+                context.uid(), Stream.concat(recorded, unrecorded.stream()).toList());
     }
 
     private static Counted counted(
@@ -196,12 +228,19 @@ public final class RoundJudge {
      */
     public Counted late(
             ChangeContext context, PlanApproved approved, RoundReviews reviews, EarlierRounds earlier, Instant now) {
-        VoteContext poll = approved.poll(origin(context, approved.template()));
+        VoteContext poll = approved.poll(origin(context, approved.template()))
+                .with(PublishedRounds.content(context, approved.previewCommit()));
         Counted own = asNamed(context, poll, reviews, approved.ballot().quorum(), now);
-        return approved.ballot().kept().isEmpty()
-                ? own
-                : new Counted(
-                        poll, own.tags(), own.votes(), own.reviews(), earlier.unrecorded(context, poll, reviews, now));
+        KeptApprovals kept = approved.ballot().kept().isEmpty()
+                ? KeptApprovals.NONE
+                : earlier.unrecorded(context, poll, reviews, now);
+        return new Counted(
+                poll,
+                own.tags(),
+                own.votes(),
+                own.reviews(),
+                kept.and(new LateRejections(context, earlier, now)
+                        .before(poll.template().round())));
     }
 
     /** Verifies a round's own votes against the facts that its statement names. */

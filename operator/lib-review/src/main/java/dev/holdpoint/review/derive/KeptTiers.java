@@ -3,6 +3,7 @@ package dev.holdpoint.review.derive;
 import dev.holdpoint.api.KeptTier;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.core.verdict.input.Edition;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +24,9 @@ public final class KeptTiers {
                             case Normal -> Tier.NORMAL;
                         });
             }
+        }
+        if (!tiers.isEmpty() && EffectivePolicies.edition(policies).includes(Edition.SECOND)) {
+            tiers.add(Tier.NONE);
         }
         return tiers;
     }

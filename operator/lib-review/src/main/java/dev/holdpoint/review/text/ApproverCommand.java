@@ -21,6 +21,7 @@ public final class ApproverCommand {
                 change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
         return status.phase == Phase.AwaitingApproval
                 ? Optional.ofNullable(status.plan)
+                        .filter(any -> status.line == null)
                         .map(plan -> plan.digest)
                         .map(digest -> CommandText.approve(id, digest))
                 : PermissionText.awaited(status).map(permission -> CommandText.allow(id, permission.commit));

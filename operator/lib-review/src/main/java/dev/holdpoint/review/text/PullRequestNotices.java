@@ -82,4 +82,9 @@ public final class PullRequestNotices {
                 + "\n\nHoldpoint cannot push to this branch, so the plan is in [pull request " + number + "](" + url
                 + "). Review it there: approvals here do not count.\n";
     }
+
+    /** The reply to a review that counts for no plan. */
+    public static String uncounted(String person, String why) {
+        return "The review by " + MarkdownText.code(person) + " does not count:\n\n" + MarkdownText.fenced(why);
+    }
 }

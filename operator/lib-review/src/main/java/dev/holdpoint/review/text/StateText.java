@@ -93,7 +93,10 @@ record StateText(ChangeStatus status) {
     }
 
     private String approvalsSoFar() {
-        return "Waiting for approval"
+        if (status.line != null && !status.round.equals(status.countedRound) && status.outdatedSince == null) {
+            return "Planned again, checking the approvals";
+        }
+        return (status.outdatedSince == null ? "Waiting for approval" : "Outdated plan, waiting for approval")
                 + (status.approvals == null ? "" : " (" + status.approvals.replace("/", " of ") + ")");
     }
 
@@ -126,12 +129,19 @@ record StateText(ChangeStatus status) {
             return quotedMessage();
         }
         return switch (status.phase) {
-            case Pending, Open, Planning -> queued() + blocked();
+            case Pending, Open, Planning -> queued() + blocked() + RejectionText.paragraphs(status);
             case Applying -> blocked();
-            case AwaitingApproval, Approved -> (needsApprovals() ? blocked() : waiting()) + uncounted();
+            case AwaitingApproval, Approved ->
+                (needsApprovals()
+                                ? (status.outdatedSince == null ? blocked() : outdated())
+                                        + RejectionText.paragraphs(status)
+                                : waiting())
+                        + uncounted();
             case Refused, Reviewed, Drafted, Merged -> "";
             case Applied -> needsPerson() ? notMerged() : "";
-            case Rejected, Withdrawn, Superseded, Expired -> quotedMessage();
+            case Rejected ->
+                (status.rejections == null ? quotedMessage() : RejectionText.paragraphs(status)) + ignored();
+            case Withdrawn, Superseded, Expired -> quotedMessage();
             case Failed -> quotedMessage() + orphans();
         };
     }
@@ -160,6 +170,10 @@ record StateText(ChangeStatus status) {
                         ? "between positions 4 and 10"
                         : position <= 30 ? "between positions 11 and 30" : "beyond position 30";
         return "\nWaiting in the plan queue: " + place + ".\n";
+    }
+
+    private String outdated() {
+        return quotedMessage() + "\nTo plan it now, comment `/holdpoint plan`.\n";
     }
 
     private String blocked() {
@@ -233,7 +247,7 @@ record StateText(ChangeStatus status) {
 
     /** The votes in the status are the previous round's until the attestor has counted this one. */
     private Stream<VoteStatus> votes() {
-        return status.phase == Phase.AwaitingApproval ? allVotes() : Stream.empty();
+        return status.phase == Phase.AwaitingApproval || status.phase == Phase.Rejected ? allVotes() : Stream.empty();
     }
 
     private static Stream<VoteStatus> approvals(Stream<VoteStatus> votes) {

@@ -18,6 +18,8 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
+import dev.holdpoint.core.ledger.DecisionLog;
+import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.KeptRound;
@@ -56,6 +58,7 @@ public final class DecisionAudit {
     private final Map<Round, List<VoteRecorded>> heard = new HashMap<>();
     private final Map<Round, List<ReviewWitnessed>> witnessed = new HashMap<>();
     private final Map<Round, VoteContext> polls = new HashMap<>();
+    private final Map<String, List<Fact>> decisions = new HashMap<>();
     private List<Proven> before = List.of();
 
     private record Round(String changeUid, int round) {
@@ -92,6 +95,10 @@ public final class DecisionAudit {
     private Optional<String> objection(Proven proven, long number) {
         Optional<Roster> roster = settings.rosterAt(number);
         Instant time = proven.entry().time();
+        proven.poll()
+                .ifPresent(poll -> decisions
+                        .computeIfAbsent(poll.template().subject().uid(), any -> new ArrayList<>())
+                        .add(proven.fact()));
         return switch (proven.fact()) {
             case VoteRecorded vote -> {
                 polls.put(Round.of(vote.poll().template()), vote.poll());
@@ -275,22 +282,9 @@ public final class DecisionAudit {
         return sound;
     }
 
-    /** A rejection by review needs no entry here: the chain itself refuses an approval after one. */
+    /** The chain itself refuses an order while a rejection of an earlier round applies. */
     private Recorded recorded(Round round) {
-        Set<Sha256> digests = new HashSet<>();
-        witnessed
-                .getOrDefault(round, List.of())
-                .forEach(seen -> digests.add(seen.review().digest()));
-        Set<String> rejected = new HashSet<>();
-        Set<String> withdrawn = new HashSet<>();
-        for (VoteRecorded vote : heard.getOrDefault(round, List.of())) {
-            digests.add(vote.digest());
-            switch (vote.decision()) {
-                case APPROVE -> {}
-                case REJECT -> rejected.add(vote.person());
-                case WITHDRAW -> withdrawn.add(vote.person());
-            }
-        }
-        return new Recorded(digests, rejected, withdrawn);
+        return new DecisionLog(round.changeUid(), decisions.getOrDefault(round.changeUid(), List.of()))
+                .recorded(round.round());
     }
 }

@@ -337,6 +337,13 @@ class LedgerProofTest {
     void no_approval_follows_a_rejection_by_review() {
         foundWithReviews(ForgeReviews.Count);
         add("attestor", review("ada", 1, Decision.REJECT));
-        assertThat(verdictAfter(review("ada", 1, Decision.APPROVE))).contains("rejected by ada");
+        assertThat(verdictAfter()).contains("rejected by ada");
+    }
+
+    @Test
+    void a_reviewer_ends_their_rejection_by_approving() {
+        foundWithReviews(ForgeReviews.Count);
+        add("attestor", review("ada", 1, Decision.REJECT));
+        assertThat(verdictAfter(review("ada", 1, Decision.APPROVE))).isEqualTo("sound");
     }
 }

@@ -18,6 +18,9 @@ public final class CommandFlow {
     }
 
     private static PullRequestStep plan(PullRequestKind kind, PlanCommand command) {
+        if (command.refreshes()) {
+            return Action.PLAN_OUTDATED;
+        }
         if (kind instanceof PullRequestKind.Unapplied) {
             return command.scoped() ? new RejectPlan(CommandProblem.NO_OPTIONS) : Action.PLAN_UNAPPLIED;
         }

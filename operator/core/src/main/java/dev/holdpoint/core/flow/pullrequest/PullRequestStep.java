@@ -28,6 +28,8 @@ public sealed interface PullRequestStep {
         READ_FEEDBACK,
         /** Hand the base branch's unapplied commits to a new change. */
         PLAN_UNAPPLIED,
+        /** Have an outdated plan made again, without waiting for the line of its stack. */
+        PLAN_OUTDATED,
         /** Run the {@link IntakeFlow} for a split change. */
         PLAN_MEMBERS,
         /** Have the {@link IntakeFlow} examine the source pull request again. */

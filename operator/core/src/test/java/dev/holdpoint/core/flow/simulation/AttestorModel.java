@@ -9,6 +9,7 @@ import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.StopView;
@@ -45,7 +46,8 @@ record AttestorModel(World world, Change change) {
                 change.equals(world.state(change).unmerged),
                 World.fact(Optional.empty()),
                 StopView.none(),
-                StackMode.ENFORCE));
+                StackMode.ENFORCE,
+                RoundView.alone()));
         AttestStep step = decision.step();
         change.awaitsUpdate = step instanceof AttestStep.NumberOrder
                 && change.pull != null

@@ -14,6 +14,7 @@ import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.Judgement;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.QueueTurn;
+import dev.holdpoint.core.flow.ReplanTurn;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
@@ -86,7 +87,8 @@ record ControllerModel(World world, Change change) {
                 change.queued ? new QueueTurn.Granted() : new QueueTurn.Outside(),
                 StackMode.ENFORCE,
                 DraftState.NONE,
-                false);
+                false,
+                ReplanTurn.atOnce());
     }
 
     private Optional<Hold> perform(Step step) {

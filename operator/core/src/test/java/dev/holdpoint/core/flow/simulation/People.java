@@ -66,7 +66,7 @@ final class People {
             case CLOSE -> forge.set(pull, PullState.CLOSED);
             case RETARGET -> forge.set(pull, PullState.RETARGETED);
             case PLAN, PLAN_TARGET -> {
-                pull.commands.add(new PlanCommand(false, false, act == Act.PLAN_TARGET));
+                pull.commands.add(new PlanCommand(false, false, act == Act.PLAN_TARGET, false));
                 forge.activity.add(pull.number);
             }
             case CANCEL -> change.ifPresent(it -> it.withdraw(new WithdrawalReason.Stated("cancelled")));

@@ -1,0 +1,113 @@
+package dev.holdpoint.core.ledger;
+
+import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.approval.TagOrder;
+import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.digest.Sha256;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * One signed tag or forge review in the ledger.
+ *
+ * @param index rises with the entry's number
+ * @param tag present for a signed tag
+ * @param review present for a forge review
+ */
+record RecordedDecision(
+        int index,
+        VoteContext poll,
+        String person,
+        Decision decision,
+        Sha256 digest,
+        Optional<TagOrder> tag,
+        Optional<ForgeReview> review) {
+    static Optional<RecordedDecision> of(int index, Fact fact) {
+        if (fact instanceof VoteRecorded vote) {
+            return Optional.of(new RecordedDecision(
+                    index,
+                    vote.poll(),
+                    vote.person(),
+                    vote.decision(),
+                    vote.digest(),
+                    Optional.of(TagOrder.of(vote.tag())),
+                    Optional.empty()));
+        }
+        return fact instanceof ReviewWitnessed seen
+                ? Optional.of(new RecordedDecision(
+                        index,
+                        seen.poll(),
+                        seen.person(),
+                        seen.review().decision(),
+                        seen.review().digest(),
+                        Optional.empty(),
+                        Optional.of(seen.review())))
+                : Optional.empty();
+    }
+
+    String uid() {
+        return poll.template().subject().uid();
+    }
+
+    int round() {
+        return poll.template().round();
+    }
+
+    boolean isIn(String uid, int round) {
+        return uid().equals(uid) && round() == round;
+    }
+
+    /** Whether the entry only takes an earlier review back. */
+    boolean isDismissal() {
+        return review.filter(ForgeReview::dismissed).isPresent();
+    }
+
+    boolean approves() {
+        return decision == Decision.APPROVE && !isDismissal();
+    }
+
+    /** Whether this is another, later decision of the same person. A review never replaces a signed tag. */
+    boolean replaces(RecordedDecision other) {
+        return person.equals(other.person)
+                && decision != other.decision
+                && decision != Decision.REJECT
+                && !isDismissal()
+                && (tag.isPresent() || other.tag.isEmpty())
+                && isAfter(other);
+    }
+
+    /** Compares two decisions of one person. */
+    boolean isAfter(RecordedDecision other) {
+        if (tag.isPresent() && other.tag.isPresent()) {
+            Comparator<RecordedDecision> byTime =
+                    Comparator.comparing(it -> it.tag.orElseThrow().signed());
+            return (uid().equals(other.uid())
+                                    ? byTime.thenComparingInt(RecordedDecision::round)
+                                            .thenComparingInt(
+                                                    it -> it.tag.orElseThrow().number())
+                                    : byTime.thenComparingInt(RecordedDecision::index))
+                            .compare(this, other)
+                    > 0;
+        }
+        return index > other.index && other.review.map(this::isAfter).orElse(true);
+    }
+
+    /** Deleting a review on the forge makes the one before it the latest again. */
+    private boolean isAfter(ForgeReview other) {
+        return review.map(own -> own.pullRequest() == other.pullRequest()
+                        ? own.id() > other.id()
+                        : own.submitted().isAfter(other.submitted()))
+                .orElseGet(() ->
+                        !tag.orElseThrow().signed().isBefore(other.submitted().truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    /** Whether a round repeats the one of this decision. Entries of earlier releases know only their change. */
+    boolean appliesTo(VoteContext round) {
+        return isIn(round.template().subject().uid(), round.template().round())
+                || poll.content()
+                        .flatMap(own -> round.content().map(own::repeats))
+                        .orElseGet(() -> uid().equals(round.template().subject().uid()));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.holdpoint.reconcile.watch;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.flow.LinePlace;
+import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.RequeueIntervals;
+import dev.holdpoint.reconcile.Role;
+import dev.holdpoint.reconcile.context.StackLine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/** Wakes the changes that wait for the line of their stack when another one enters or leaves it. */
+public final class LineWakes implements Role {
+    private final Role role;
+    private final StackLine line;
+    private final Consumer<InfrastructureChange> wake;
+
+    /** By UID, the changes that blocked others when they were last seen. */
+    private final BoundedCache<Boolean> blocking = new BoundedCache<>();
+
+    public LineWakes(Role role, StackLine line, Consumer<InfrastructureChange> wake) {
+        this.role = role;
+        this.line = line;
+        this.wake = wake;
+    }
+
+    @Override
+    public String name() {
+        return role.name();
+    }
+
+    @Override
+    public Duration reconcile(InfrastructureChange change) {
+        String uid = change.getMetadata().getUid();
+        LinePlace place = StackLine.placeOf(change);
+        Instant now = line.clock().instant();
+        boolean blocks = place.blocks(now);
+        if (blocks != blocking.get(uid).orElse(false)) {
+            line.others(
+                            change,
+                            other -> !ChangeObservation.of(other).hasEnded() && isConcerned(other.getStatus(), blocks))
+                    .forEach(wake);
+            blocking.put(uid, blocks);
+        }
+        Duration again = role.reconcile(change);
+        return place.yieldsAt()
+                .filter(any -> blocks)
+                .map(end -> RequeueIntervals.until(end, now))
+                .filter(left -> left.compareTo(again) < 0)
+                .orElse(again);
+    }
+
+    /** A change that enters comes before only those whose pull request is not fully approved. */
+    private static boolean isConcerned(ChangeStatus other, boolean entered) {
+        return entered
+                ? other.line != null && other.line.since == null
+                : other.line != null || other.outdatedSince != null;
+    }
+
+    @Override
+    public void trouble(InfrastructureChange change, String why, boolean administrator) {
+        role.trouble(change, why, administrator);
+    }
+}
