@@ -22,6 +22,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.commits.BaseBranch;
 import dev.holdpoint.reconcile.commits.BuildResult;
 import dev.holdpoint.reconcile.commits.ChangeBuilder;
+import dev.holdpoint.settings.RecordedStack;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,6 +150,27 @@ class ChangeBuilderTest {
                     assertThat(finding.saw()).endsWith("by the change agents/size.");
                     assertThat(finding.remedy()).contains("git pull", "holdpoint propose");
                 });
+    }
+
+    @Test
+    void only_a_real_inline_edit_of_another_root_module_opens_the_folders_of_its_stack() {
+        scene.put("infra/other/main.tf", "same\n");
+        onMain("own\n", "Another root");
+        StackSpec own = new StackSpec();
+        own.path = STACK;
+        StackSpec other = new StackSpec();
+        other.path = "infra/other";
+        other.sharedPaths = List.of("shared");
+        builder = new ChangeBuilder(
+                repository, scene.operator.ident(), own, List.of(new RecordedStack("other", 1, other)));
+
+        assertThat(ready(ofFiles(replacing("infra/other/main.tf", "edited\n"), creating("shared/x.tf", "x\n")))
+                        .draft()
+                        .writes())
+                .hasSize(2);
+        refuses(
+                "edit-outside-stack",
+                ofFiles(replacing("infra/other/main.tf", "same\n"), creating("shared/x.tf", "x\n")));
     }
 
     @Test

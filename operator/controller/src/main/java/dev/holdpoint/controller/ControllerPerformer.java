@@ -254,6 +254,10 @@ final class ControllerPerformer {
             s.phase = Phase.Planning;
             s.draft = begin.round() == seen.snapshot().round() ? s.draft : null;
             s.round = begin.round();
+            if (s.line != null) {
+                // Or each new plan could be outdated before its delay is checked again.
+                s.line.yieldsAt = null;
+            }
             s.diff = null;
             s.findings = null;
             // The votes of the round before are the attestor's to take away; it does when it counts this one's.

@@ -77,6 +77,8 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
     record Report(List<MemberStatus> entries, List<FindingStatus> findings, Hold waiting) {
         void write(ChangeStatus status) {
             status.members = entries;
+            // Its members would wait behind a place from before the split.
+            status.line = null;
             status.findings = findings.isEmpty() ? null : findings;
         }
     }

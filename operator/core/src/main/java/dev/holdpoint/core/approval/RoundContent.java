@@ -7,8 +7,9 @@ import dev.holdpoint.core.digest.Sha256;
  *
  * @param edits digest of the requested edits and options; the same on every base commit
  * @param effects digest of the plan as the review shows it
+ * @param required the approvals that the round needs; one more overrules a rejection
  */
-public record RoundContent(Sha256 edits, Sha256 effects) {
+public record RoundContent(Sha256 edits, Sha256 effects, int required) {
     public boolean repeats(RoundContent other) {
         return edits.equals(other.edits) || effects.equals(other.effects);
     }

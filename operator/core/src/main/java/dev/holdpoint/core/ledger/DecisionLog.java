@@ -2,6 +2,7 @@ package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Recorded;
+import dev.holdpoint.core.approval.RoundContent;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -59,7 +61,7 @@ public final class DecisionLog {
     /**
      * The rejections of this and of earlier rounds that concern a round, oldest first.
      *
-     * @param required how many approvals that round needs
+     * @param required how many approvals that round needs; also assumed for entries of earlier releases, which do not say
      */
     public List<Rejection> rejections(VoteContext current, int required) {
         return all.stream()
@@ -103,9 +105,25 @@ public final class DecisionLog {
                         && rejection.appliesTo(it.poll())
                         && !it.isIn(uid, current.template().round()))
                 .anyMatch(moment -> approversAt(moment)
-                                .filter(person -> !person.equals(rejection.person()))
+                                .filter(person -> !rejects(person, moment))
                                 .count()
-                        > required);
+                        > required(moment).orElse(required));
+    }
+
+    private boolean rejects(String person, RecordedDecision moment) {
+        return all.stream()
+                .anyMatch(it -> it.decision() == Decision.REJECT
+                        && it.person().equals(person)
+                        && it.index() <= moment.index()
+                        && it.appliesTo(moment.poll())
+                        && !isReplaced(it));
+    }
+
+    private OptionalInt required(RecordedDecision moment) {
+        return given(moment.uid(), moment.round(), moment.index()).stream()
+                .flatMap(it -> it.poll().content().stream())
+                .mapToInt(RoundContent::required)
+                .max();
     }
 
     private Stream<String> approversAt(RecordedDecision moment) {

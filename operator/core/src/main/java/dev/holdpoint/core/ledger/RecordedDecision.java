@@ -81,15 +81,14 @@ record RecordedDecision(
     /** Compares two decisions of one person. */
     boolean isAfter(RecordedDecision other) {
         if (tag.isPresent() && other.tag.isPresent()) {
-            Comparator<RecordedDecision> byTime =
-                    Comparator.comparing(it -> it.tag.orElseThrow().signed());
-            return (uid().equals(other.uid())
-                                    ? byTime.thenComparingInt(RecordedDecision::round)
-                                            .thenComparingInt(
-                                                    it -> it.tag.orElseThrow().number())
-                                    : byTime.thenComparingInt(RecordedDecision::index))
+            // One of the person's clocks may be ahead, so the time alone proves nothing.
+            int byTime = tag.get().signed().compareTo(other.tag.get().signed());
+            int byPlace = uid().equals(other.uid())
+                    ? Comparator.comparingInt(RecordedDecision::round)
+                            .thenComparingInt(it -> it.tag.orElseThrow().number())
                             .compare(this, other)
-                    > 0;
+                    : Integer.compare(index, other.index);
+            return byTime >= 0 && byPlace >= 0 && (byTime > 0 || byPlace > 0);
         }
         return index > other.index && other.review.map(this::isAfter).orElse(true);
     }

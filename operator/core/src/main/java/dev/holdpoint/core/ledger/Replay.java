@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Carryover;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.RoundContent;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
@@ -133,7 +134,9 @@ final class Replay {
     private List<String> earlierRejecters(PlanApproved approved) {
         String uid = approved.template().subject().uid();
         boolean automatic = approved.ballot().cover().isPresent();
-        // An order without a vote in its own round has the edits of the round from which it keeps approvals.
+        int required = approved.ballot().quorum().required();
+        // Kept approvals are of the same content. That of an auto-approved round is unknown, and so repeats none.
+        RoundContent unknown = new RoundContent(approved.plan(), approved.plan(), required);
         return history.polls(uid).reversed().stream()
                 .filter(poll -> automatic
                         || poll.template().round() == approved.template().round()
@@ -141,12 +144,8 @@ final class Replay {
                                 .anyMatch(
                                         kept -> kept.round() == poll.template().round()))
                 .limit(1)
-                .flatMap(poll -> history
-                        .decisions(uid)
-                        .rejections(
-                                approved.poll(poll.origin()).with(poll.content()),
-                                approved.ballot().quorum().required())
-                        .stream())
+                .map(poll -> approved.poll(poll.origin()).with(automatic ? Optional.of(unknown) : poll.content()))
+                .flatMap(round -> history.decisions(uid).rejections(round, required).stream())
                 .filter(it -> it.poll().content().isPresent() && (automatic || it.blocks()))
                 .map(Rejection::person)
                 .toList();

@@ -28,7 +28,8 @@ final class VoteContextRecord {
                 new Origin(lines[0], emails),
                 readBasis(in),
                 in.optional("Edits-SHA256")
-                        .map(any -> new RoundContent(in.digest("Edits-SHA256"), in.digest("Shown-SHA256"))));
+                        .map(any -> new RoundContent(
+                                in.digest("Edits-SHA256"), in.digest("Shown-SHA256"), in.small("Required"))));
     }
 
     static Optional<RoundBasis> readBasis(FactReader in) {
@@ -61,6 +62,7 @@ final class VoteContextRecord {
         poll.content().ifPresent(content -> {
             fields.put("Edits-SHA256", content.edits().hex());
             fields.put("Shown-SHA256", content.effects().hex());
+            fields.put("Required", Integer.toString(content.required()));
         });
         return fields;
     }

@@ -26,6 +26,7 @@ import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.settings.RecordedStack;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -152,9 +153,20 @@ public final class ChangeBuilder {
                 target.base(),
                 others.stream()
                         .map(RecordedStack::spec)
-                        .filter(other -> StackScope.editsOtherRoot(stack, other, writes.keySet()))
+                        .filter(other -> writes.keySet().stream()
+                                .anyMatch(path -> StackScope.editsOtherRoot(stack, other, List.of(path))
+                                        && differs(target, path, writes.get(path))))
                         .map(scopes)
                         .reduce(own, EditScope::and));
+    }
+
+    /** An unchanged file is in no diff, so nothing would check the requester against the stack whose folders it opened. */
+    private boolean differs(BaseBranch target, String path, FileWrite write) {
+        return !(write instanceof FileWrite.Put put)
+                || repository
+                        .file(target.base(), path)
+                        .filter(before -> Arrays.equals(before, put.content()))
+                        .isEmpty();
     }
 
     /** Inline edits are whole files. They become a commit where they were made, which is merged like a pushed one. */

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The changes of one pull request that are planned together, one per stack. Each has its own plan, approvals, apply order,
@@ -173,9 +174,12 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
 
     private static Progress approval(ChangeStatus status) {
         if (status.group == null || !status.round.equals(status.group.approvedRound)) {
-            return status.line == null
-                    ? Progress.UNAPPROVED
-                    : status.line.yieldsAt == null ? Progress.IN_LINE : Progress.DELAYED;
+            if (status.line == null) {
+                return Progress.UNAPPROVED;
+            }
+            boolean stalled = Stream.of(Actor.PLATFORM, Actor.REQUESTER)
+                    .anyMatch(it -> it.word().equals(status.nextActor));
+            return stalled || status.line.yieldsAt != null ? Progress.PLANNING : Progress.IN_LINE;
         }
         return Objects.equals(status.group.delayed, true) ? Progress.DELAYED : Progress.APPROVED;
     }

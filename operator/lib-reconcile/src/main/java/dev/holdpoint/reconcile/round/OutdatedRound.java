@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.approval.VoteContext;
@@ -15,6 +16,7 @@ import dev.holdpoint.review.derive.VoteCount;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -61,30 +63,27 @@ public record OutdatedRound(ChangeContext context, VoteContext poll, boolean ver
     /** @param rejected whether an approval may end or overrule a rejection, even if it is not kept */
     public RoundJudge.Counted count(RoundReviews reviews, boolean rejected, Instant now) {
         RoundJudge.Counted all = RoundJudge.asNamed(context, poll, reviews, quorum(), now);
-        return isApprovable() || (verified && rejected) ? all : withoutApprovals(all);
+        return isApprovable() || (verified && rejected) ? all : withoutNewApprovals(all);
     }
 
-    private RoundJudge.Counted withoutApprovals(RoundJudge.Counted all) {
+    private RoundJudge.Counted withoutNewApprovals(RoundJudge.Counted all) {
         VoteCount count = all.votes();
-        List<Vote> others = count.sound().stream()
-                .filter(vote -> vote.decision() != Decision.APPROVE)
-                .toList();
+        Recorded recorded =
+                context.history().recorded(context.uid(), poll.template().round());
+        Predicate<Vote> late =
+                vote -> vote.decision() == Decision.APPROVE && !recorded.votes().contains(vote.digest());
+        List<Vote> others = count.sound().stream().filter(late.negate()).toList();
         Stream<VoteCount.Unsound> tags = all.tags().stream()
                 .filter(tag -> count.sound().stream()
-                        .anyMatch(vote -> vote.decision() == Decision.APPROVE
-                                && vote.evidence().ref().equals(tag.ref())))
+                        .anyMatch(
+                                vote -> late.test(vote) && vote.evidence().ref().equals(tag.ref())))
                 .map(tag -> new VoteCount.Unsound(tag, STALE));
         List<ReviewVerifier.Result> reviews = count.reviews().stream()
-                .map(result -> result instanceof ReviewVerifier.Result.Counts(var review, var vote)
-                                && vote.decision() == Decision.APPROVE
+                .map(result -> result instanceof ReviewVerifier.Result.Counts(var review, var vote) && late.test(vote)
                         ? new ReviewVerifier.Result.Ignored(review, Optional.of(vote.person()), STALE)
                         : result)
                 .toList();
-        Ballot ballot = Ballot.judge(
-                poll.template(),
-                others,
-                context.history().recorded(context.uid(), poll.template().round()),
-                quorum());
+        Ballot ballot = Ballot.judge(poll.template(), others, recorded, quorum());
         return new RoundJudge.Counted(
                 poll,
                 all.tags(),

@@ -3,6 +3,7 @@ package dev.holdpoint.reconcile.round;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.RoundContent;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
@@ -36,7 +37,7 @@ final class PublishedRounds {
                         context.stack(),
                         origin(context),
                         Optional.empty(),
-                        content(context, preview)));
+                        content(context, preview, context.settings().toApply(statement.tier()))));
     }
 
     /** An author's rejection must not be recorded, because an author could not end it. */
@@ -50,16 +51,17 @@ final class PublishedRounds {
                         .collect(Collectors.toSet()));
     }
 
-    static Optional<RoundContent> content(ChangeContext context, String preview) {
+    static Optional<RoundContent> content(ChangeContext context, String preview, Quorum quorum) {
         return ShownPlan.at(context.repository(), context.change(), preview)
                 .map(shown -> content(
                         context,
                         Optional.ofNullable(context.change().getStatus().branch).map(branch -> branch.sourceCommit),
-                        shown));
+                        shown,
+                        quorum));
     }
 
     /** @param sourceCommit the pushed commit, if the edits are not inline */
-    static RoundContent content(ChangeContext context, Optional<String> sourceCommit, ShownPlan shown) {
+    static RoundContent content(ChangeContext context, Optional<String> sourceCommit, ShownPlan shown, Quorum quorum) {
         ChangeSpec spec = context.change().getSpec();
         String edits = sourceCommit.orElseGet(() -> spec.source.files == null
                 ? context.uid()
@@ -70,7 +72,9 @@ final class PublishedRounds {
                         .sorted()
                         .collect(Collectors.joining("\n")));
         return new RoundContent(
-                digest(edits + "\n" + spec.replace + spec.targets + spec.refresh), Sha256.parse(shown.digest()));
+                digest(edits + "\n" + spec.replace + spec.targets + spec.refresh),
+                Sha256.parse(shown.digest()),
+                quorum.required());
     }
 
     private static Sha256 digest(String text) {

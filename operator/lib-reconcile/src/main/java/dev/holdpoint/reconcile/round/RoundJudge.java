@@ -169,7 +169,8 @@ public final class RoundJudge {
                         context,
                         standing.sourceCommit(),
                         ShownPlan.of(
-                                preview.derived().planJson(), preview.derived().review()))));
+                                preview.derived().planJson(), preview.derived().review()),
+                        preview.derived().quorum())));
         String prefix = preview.template().tagPrefix();
         demandAllRead(context.refs(), prefix);
         List<SignedTag> tags = context.repository().tags(context.refs(), prefix);
@@ -193,7 +194,10 @@ public final class RoundJudge {
                         .filter(Rejection::blocks)
                         .map(Rejection::person)
                         .toList());
-        Optional<AutoApproval> cover = rejections.isEmpty() ? cover(context, preview, facts, now) : Optional.empty();
+        Optional<AutoApproval> cover = rejections.isEmpty()
+                        && !reviews.requestsChanges(context.settings().roster())
+                ? cover(context, preview, facts, now)
+                : Optional.empty();
         return counted(context, poll, tags, reviews, kept, new VoteCount.Standing(facts, recorded, quorum, cover), now);
     }
 
@@ -229,7 +233,10 @@ public final class RoundJudge {
     public Counted late(
             ChangeContext context, PlanApproved approved, RoundReviews reviews, EarlierRounds earlier, Instant now) {
         VoteContext poll = approved.poll(origin(context, approved.template()))
-                .with(PublishedRounds.content(context, approved.previewCommit()));
+                .with(PublishedRounds.content(
+                        context,
+                        approved.previewCommit(),
+                        context.settings().toApply(approved.template().tier())));
         Counted own = asNamed(context, poll, reviews, approved.ballot().quorum(), now);
         KeptApprovals kept = approved.ballot().kept().isEmpty()
                 ? KeptApprovals.NONE

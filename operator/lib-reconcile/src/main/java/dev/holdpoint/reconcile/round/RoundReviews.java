@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.approval.ReviewVerifier;
+import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.RoundFacts;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.approval.VoteFinding;
@@ -97,6 +98,15 @@ public record RoundReviews(List<ForgeReview> latest, Instant published, boolean 
 
     private static Instant published(InfrastructurePlan plan) {
         return Instant.parse(plan.getMetadata().getCreationTimestamp()).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** Whether a person's latest review is a rejection of any commit. One that came just as a revision did is in no round. */
+    boolean requestsChanges(Roster roster) {
+        return isLive
+                && latest.stream()
+                        .anyMatch(review -> review.decision() == Decision.REJECT
+                                && !review.dismissed()
+                                && roster.holderOf(review.account()).isPresent());
     }
 
     /** Verifies each review; there are none unless the signed stack opts in. */
