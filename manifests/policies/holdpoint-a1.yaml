@@ -28,7 +28,7 @@ spec:
         scope: '*'
   matchConditions:
     - name: is-an-agent
-      expression: "request.userInfo.username.startsWith('system:serviceaccount:holdpoint-agents:') || (has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'system:serviceaccounts:holdpoint-agents')) || request.userInfo.username in ['${agent}']"
+      expression: "request.userInfo.username.startsWith('system:serviceaccount:holdpoint-agents:') || request.userInfo.username.startsWith('holdpoint-agent:') || (has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'system:serviceaccounts:holdpoint-agents')) || request.userInfo.username in ['${agent}']"
   variables:
     - name: change
       expression: request.resource.group == 'holdpoint.dev' && request.resource.resource == 'infrastructurechanges' && (!has(request.subResource) || request.subResource == '')

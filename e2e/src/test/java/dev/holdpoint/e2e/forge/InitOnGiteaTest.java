@@ -269,6 +269,9 @@ class InitOnGiteaTest {
         assertThat(said)
                 .contains(
                         "agent, run by ada-" + number,
+                        ben + "-agent, run by " + ben,
+                        cleo + "-agent, run by " + cleo,
+                        "kept at tiers low and normal, in production too",
                         "no SSH key: approves by review only",
                         "1 more signature is needed, by " + ben,
                         "holdpoint settings sign -f " + pc.folder.settings())

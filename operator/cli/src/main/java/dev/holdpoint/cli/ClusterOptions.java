@@ -2,12 +2,14 @@ package dev.holdpoint.cli;
 
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import io.fabric8.kubernetes.api.model.ExecConfig;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
@@ -37,6 +39,18 @@ public final class ClusterOptions {
     /** For a command that only agents run, whatever their environment says. */
     public static ClusterOptions forAgent() {
         return new ClusterOptions(AgentCredential.ofProcess(), true);
+    }
+
+    /** Selects the current context of this file. */
+    public static ClusterOptions of(Path kubeconfig) {
+        ClusterOptions options = new ClusterOptions();
+        options.kubeconfig = kubeconfig;
+        return options;
+    }
+
+    /** The {@code exec} entry of the selected user, if there is one. */
+    public Optional<ExecConfig> loginPlugin() {
+        return read(file()).plugin();
     }
 
     /** Selects the agent's credential for this folder instead of the current one. */

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli;
 
 import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.AuthInfoBuilder;
 import io.fabric8.kubernetes.api.model.ExecConfig;
 import io.fabric8.kubernetes.api.model.NamedAuthInfo;
 import io.fabric8.kubernetes.client.Config;
@@ -65,22 +66,30 @@ final class SelectedKubeconfig {
     private static SelectedKubeconfig merge(List<File> files, String context) {
         var parsed =
                 files.stream().map(KubeConfigUtils::parseConfig).toArray(io.fabric8.kubernetes.api.model.Config[]::new);
-        Map<String, Optional<ExecConfig>> plugins = new HashMap<>();
+        Map<String, AuthInfo> users = new HashMap<>();
         for (var one : parsed) {
             for (NamedAuthInfo named : Objects.requireNonNullElse(one.getUsers(), List.<NamedAuthInfo>of())) {
                 AuthInfo user = named.getUser();
                 if (user != null) {
-                    plugins.putIfAbsent(named.getName(), Optional.ofNullable(user.getExec()));
+                    users.putIfAbsent(named.getName(), new AuthInfoBuilder(user).build());
                     user.setExec(null);
                 }
             }
         }
         Config config = Config.empty();
         KubeConfigUtils.merge(config, context, parsed);
-        return new SelectedKubeconfig(
-                config,
-                Optional.ofNullable(config.getCurrentContext())
-                        .flatMap(it -> plugins.getOrDefault(it.getContext().getUser(), Optional.empty())));
+        Optional<AuthInfo> selected = Optional.ofNullable(config.getCurrentContext())
+                .map(it -> users.get(it.getContext().getUser()));
+        // The client ignores these fields of a kubeconfig, which kubectl follows.
+        selected.filter(user -> user.getAs() != null).ifPresent(user -> {
+            config.setImpersonateUsername(user.getAs());
+            config.setImpersonateGroups(user.getAsGroups().toArray(String[]::new));
+        });
+        return new SelectedKubeconfig(config, selected.map(AuthInfo::getExec));
+    }
+
+    Optional<ExecConfig> plugin() {
+        return plugin;
     }
 
     /** The name of the selected context. */

@@ -3,6 +3,7 @@ package dev.holdpoint.admission.policy;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
+import dev.holdpoint.core.intake.AgentNames;
 import java.util.List;
 
 /** Admission policies A: the only requests that agents may make, whatever RBAC allows. */
@@ -12,6 +13,7 @@ final class AgentRules {
     /** A1: the jail. It looks at every request of an agent, so it must name what is allowed, never what is not. */
     static AdmissionPolicy jail(PolicyValues values) {
         String agent = "request.userInfo.username.startsWith('system:serviceaccount:holdpoint-agents:')"
+                + " || request.userInfo.username.startsWith('" + AgentNames.LOGIN + "')"
                 + " || (has(request.userInfo.groups) && request.userInfo.groups.exists(g, g =="
                 + " 'system:serviceaccounts:holdpoint-agents')) || request.userInfo.username in "
                 + Cel.strings(values.agents());

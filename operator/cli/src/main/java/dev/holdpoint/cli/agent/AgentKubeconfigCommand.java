@@ -1,16 +1,18 @@
 package dev.holdpoint.cli.agent;
 
+import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.FileAccess;
-import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.review.text.Sentences;
+import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.AuthInfoBuilder;
 import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.api.model.ClusterBuilder;
 import io.fabric8.kubernetes.api.model.ConfigBuilder;
-import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestStatus;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,10 +20,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
-import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,17 +33,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code agent kubeconfig}: issues an agent's token, and prints a kubeconfig that contains no other credential. */
+/** {@code agent kubeconfig}: prints a kubeconfig with an agent's token or renewing login, and no other credential. */
 @Command(
         name = "kubeconfig",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints a kubeconfig with a new token for an agent's service account. Only an installer may issue one.",
+            "Prints a kubeconfig for an agent's service account, with a new token or with a login that renews itself. Only an installer may do that.",
             "Exit 0; 2 when there is no such agent; 6 without permission."
         })
 final class AgentKubeconfigCommand implements Callable<Integer> {
     private static final String HEADER = "# The credential of a Holdpoint agent.\n";
     private static final int MOST_HOURS = 24 * 365;
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
     @Spec
     private CommandSpec spec;
@@ -61,24 +66,99 @@ final class AgentKubeconfigCommand implements Callable<Integer> {
             description = "write a file that only you can read, instead of printing")
     private Path file;
 
+    @Option(
+            names = "--aws-role",
+            paramLabel = "ARN",
+            description =
+                    "on EKS, instead of a token: create an access entry for this IAM role, and let it act as the agent")
+    private String awsRole;
+
+    @Option(
+            names = "--login",
+            paramLabel = "FILE",
+            description = "instead of a token: let the identity of this kubeconfig's exec plugin act as the agent")
+    private Path login;
+
     @Override
     public Integer call() {
         return UserError.reported(spec, () -> {
             if (hours < 1 || hours > MOST_HOURS) {
                 throw new UserError(Exit.BAD_INPUT, "--hours must be between 1 and " + MOST_HOURS);
             }
+            if (Stream.of("--hours", "--aws-role", "--login")
+                            .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+                            .count()
+                    > 1) {
+                throw new UserError(Exit.BAD_INPUT, "give only one of --hours, --aws-role and --login");
+            }
+            if (awsRole != null && !awsRole.matches(AwsProfile.ROLE)) {
+                throw new UserError(
+                        Exit.BAD_INPUT,
+                        "--aws-role takes the ARN of a role, such as arn:aws:iam::123456789012:role/agent");
+            }
             try (KubernetesClient client = options.client()) {
-                Cluster cluster = cluster(client.getConfiguration());
-                TokenRequestStatus token = token(client);
-                write(client.getKubernetesSerialization().asYaml(kubeconfig(cluster, token.getToken())));
-                spec.commandLine()
-                        .getErr()
-                        .println("The token of " + name + " expires at " + token.getExpirationTimestamp()
-                                + ". To revoke it sooner, delete the service account.");
+                AgentAccount account = AgentAccount.of(client, name);
+                Access access = awsRole == null && login == null ? byToken(account) : byLogin(account, client);
+                write(client.getKubernetesSerialization()
+                        .asYaml(kubeconfig(cluster(client.getConfiguration()), access.user())));
+                spec.commandLine().getErr().println(access.advice());
                 spec.commandLine().getErr().flush();
             }
             return Exit.DONE;
         });
+    }
+
+    private record Access(AuthInfo user, String advice) {}
+
+    private Access byToken(AgentAccount account) {
+        Duration life = Duration.ofHours(hours);
+        TokenRequestStatus token = account.token(life);
+        return new Access(
+                new AuthInfoBuilder().withToken(token.getToken()).build(),
+                expiry(
+                        Instant.parse(token.getExpirationTimestamp()),
+                        Instant.now().plus(life)));
+    }
+
+    /** Says when a token expires, and how to do without one if the cluster has shortened it. */
+    String expiry(Instant granted, Instant wanted) {
+        String advice = "The token of " + name + " expires at " + granted
+                + ". To revoke it sooner, delete the service account.";
+        if (granted.isBefore(wanted.minus(CLOCK_SKEW))) {
+            advice += "\nThe cluster allows less than " + hours
+                    + " hours. For a login that renews itself, run this command once with "
+                    + (eks().isPresent() ? "--aws-role ARN" : "--login FILE")
+                    + " (docs/changes/proposing.md#a-login-that-renews-itself).";
+        }
+        return advice;
+    }
+
+    private Access byLogin(AgentAccount account, KubernetesClient client) {
+        RenewingLogin renewing = login != null
+                ? RenewingLogin.of(login, client)
+                : eks().orElseThrow(() -> new UserError(
+                                Exit.BAD_INPUT,
+                                "--aws-role needs the cluster's name, and your kubeconfig does not sign in with `aws eks get-token`;"
+                                        + " run `aws eks update-kubeconfig`, or use --login"))
+                        .admit(awsRole, name);
+        account.entrustTo(renewing.user());
+        String advice = "The user " + Sentences.visible(renewing.user()) + " now acts as " + name
+                + ", and its login renews itself. To revoke that: kubectl delete rolebinding " + account.binding()
+                + " -n " + Namespaces.AGENTS + options.flags();
+        if (!renewing.user().startsWith(AgentNames.LOGIN)) {
+            advice +=
+                    "\nThe agent can also use that user's own permissions. Give it none, or list it in the chart value `agents`.";
+        }
+        return new Access(
+                new AuthInfoBuilder()
+                        .withExec(renewing.plugin())
+                        .withAs(AgentNames.ACCOUNT + name)
+                        .build(),
+                advice);
+    }
+
+    private Optional<EksAccess> eks() {
+        return options.loginPlugin().flatMap(EksAccess::of);
     }
 
     private void write(String kubeconfig) {
@@ -103,32 +183,6 @@ final class AgentKubeconfigCommand implements Callable<Integer> {
         }
     }
 
-    private TokenRequestStatus token(KubernetesClient client) {
-        var accounts = client.serviceAccounts().inNamespace(Namespaces.AGENTS);
-        List<String> agents = KubeFailure.of(
-                        "list the agents", () -> accounts.list().getItems())
-                .stream()
-                .map(account -> account.getMetadata().getName())
-                .filter(account -> !account.equals("default"))
-                .toList();
-        if (!agents.contains(name)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    Namespaces.AGENTS + " has no agent " + Sentences.visible(name) + "; "
-                            + (agents.isEmpty()
-                                    ? "add one to agents.yaml and run `holdpoint install`"
-                                    : "it has " + String.join(", ", agents)));
-        }
-        var request = new TokenRequestBuilder()
-                .withNewSpec()
-                .withExpirationSeconds(Duration.ofHours(hours).toSeconds())
-                .endSpec()
-                .build();
-        return KubeFailure.of(
-                "issue a token for " + name,
-                () -> accounts.withName(name).tokenRequest(request).getStatus());
-    }
-
     private static Cluster cluster(Config own) {
         String authority = own.getCaCertData();
         if (authority == null && own.getCaCertFile() != null) {
@@ -145,7 +199,7 @@ final class AgentKubeconfigCommand implements Callable<Integer> {
                 .build();
     }
 
-    private io.fabric8.kubernetes.api.model.Config kubeconfig(Cluster cluster, String token) {
+    private io.fabric8.kubernetes.api.model.Config kubeconfig(Cluster cluster, AuthInfo user) {
         return new ConfigBuilder()
                 .withApiVersion("v1")
                 .withKind("Config")
@@ -155,9 +209,7 @@ final class AgentKubeconfigCommand implements Callable<Integer> {
                 .endCluster()
                 .addNewUser()
                 .withName(name)
-                .withNewUser()
-                .withToken(token)
-                .endUser()
+                .withUser(user)
                 .endUser()
                 .addNewContext()
                 .withName(name)

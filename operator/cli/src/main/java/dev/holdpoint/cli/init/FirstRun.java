@@ -174,6 +174,8 @@ final class FirstRun {
                 "",
                 "none for an agent's edits of tags and labels outside production, until "
                         + LocalDate.ofInstant(StarterPolicy.until(now), ZoneOffset.UTC));
+        context.row(
+                "", "kept at tiers low and normal, in production too, if a new plan has the same edits and effects");
         context.row("Merges", "by the forge after the apply, which waits for all rules of " + repository.baseBranch);
         context.row(
                 "", "a pull request's other files are merged with it once it has the reviews that the branch requires");

@@ -148,8 +148,11 @@ public final class InitCommand implements Callable<Integer> {
                 .distinct()
                 .toList();
         if (!unused.isEmpty()) {
-            context.say(
-                    "Not used: " + String.join(", ", unused) + ". Edit values.yaml, or use `holdpoint settings edit`.");
+            context.say("Not used: " + String.join(", ", unused)
+                    + ". Edit values.yaml, or use `holdpoint settings edit`."
+                    + (unused.contains("--agent")
+                            ? " To add an agent, run `holdpoint roster add` with its owner's login and --agent."
+                            : ""));
         }
         LaterRun run = new LaterRun(context, folder, roster(context, folder));
         Optional<UserKey> key = run.key();

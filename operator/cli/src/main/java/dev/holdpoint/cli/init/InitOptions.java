@@ -113,7 +113,7 @@ final class InitOptions {
             paramLabel = "NAME[=OWNER]",
             split = ",",
             description =
-                    "an agent's service account, and the approver who is responsible for it (default: agent, owned by you)")
+                    "an agent's service account, and the approver who is responsible for it (default: agent for you, and NAME-agent for each other approver)")
     List<String> agents = new ArrayList<>();
 
     @Option(

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.api.AgentSpec;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.RepositorySpec;
@@ -13,12 +14,15 @@ import dev.holdpoint.cli.route.DraftCommand;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.cli.route.RouteOptions;
+import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.git.Trust;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,7 +34,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         abbreviateSynopsis = true,
         description = {
-            "Opens a pull request that adds an approver, with the account and the SSH keys that the forge lists. For a person on the roster, it adds their new keys.",
+            "Opens a pull request that adds an approver, with the account and the SSH keys that the forge lists. For a person on the roster, it adds their new keys, or with --agent only an agent.",
             RouteOptions.EXIT
         })
 public final class RosterAddCommand extends DraftCommand {
@@ -48,6 +52,12 @@ public final class RosterAddCommand extends DraftCommand {
 
     @Option(names = "--author", description = "plan their pull requests, and let them approve nothing")
     private boolean author;
+
+    @Option(names = "--agent", description = "add an agent that they own, and whose changes they cannot approve")
+    private boolean agent;
+
+    @Option(names = "--agent-name", paramLabel = "NAME", description = "the same with this name (default: LOGIN-agent)")
+    private String agentName;
 
     @Option(
             names = "--token-file",
@@ -70,8 +80,9 @@ public final class RosterAddCommand extends DraftCommand {
         RosterSpec spec = roster.getSpec();
         String now =
                 dialog.user().clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
+        boolean withAgent = agent || agentName != null;
         PersonSpec person = spec.people.stream()
-                .filter(it -> publicKey != null && it.name.equalsIgnoreCase(login))
+                .filter(it -> (publicKey != null || withAgent) && it.name.equalsIgnoreCase(login))
                 .findFirst()
                 .orElseGet(() -> lookUp(spec, route.ledger(), dialog, now));
         if (publicKey != null) {
@@ -96,10 +107,34 @@ public final class RosterAddCommand extends DraftCommand {
             spec.solo = null;
             spec.profile = signer ? RosterProfile.Standard : spec.profile;
         }
+        String addition = withAgent ? ", with the agent " + addAgent(spec, person, dialog) : "";
         route.editor(roster);
         return route.current().roster().person(person.name).isPresent()
-                ? "Update " + person.name + " on the roster"
-                : "Add " + person.name + " to the roster";
+                ? "Update " + person.name + " on the roster" + addition
+                : "Add " + person.name + " to the roster" + addition;
+    }
+
+    /** Returns the agent's name. */
+    private String addAgent(RosterSpec roster, PersonSpec owner, Dialog dialog) {
+        String name = Objects.requireNonNullElse(agentName, AgentNames.ownedBy(owner.name));
+        if (!AgentNames.isValid(name)) {
+            throw Dialog.wrong("--agent-name " + name
+                    + ": use up to 63 lower-case letters, digits and hyphens, other than default");
+        }
+        AgentSpec added = StarterFiles.agent(name, owner.name);
+        roster.agents = Objects.requireNonNullElseGet(roster.agents, ArrayList::new);
+        Optional<AgentSpec> listed = roster.agents.stream()
+                .filter(it -> it.account.equals(added.account))
+                .findFirst();
+        if (listed.isEmpty()) {
+            roster.agents.add(added);
+        } else if (!listed.get().owners.contains(owner.name)) {
+            throw Dialog.wrong("the agent " + name + " belongs to " + String.join(", ", listed.get().owners)
+                    + "; choose another name with --agent-name");
+        }
+        dialog.say("Once this is in force, an installer gives the agent access: holdpoint agent kubeconfig " + name
+                + " --out " + name + ".kubeconfig");
+        return name;
     }
 
     /** Finds or adds the person who has this account. A login alone could have been taken over. */

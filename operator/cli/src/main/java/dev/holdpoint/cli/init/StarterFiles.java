@@ -9,6 +9,7 @@ import dev.holdpoint.api.RosterProfile;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.core.approval.SshPublicKey;
+import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.forge.ForgeDirectory;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 
 /** The roster, the agents' accounts and the README of a new folder. */
 final class StarterFiles {
-    static final String AGENTS = "system:serviceaccount:holdpoint-agents:";
+    static final String AGENTS = AgentNames.ACCOUNT;
 
     private static final int MAX_FULL_NAME = 100;
 
@@ -44,12 +45,7 @@ final class StarterFiles {
                 })
                 .toList();
         spec.agents = team.agents().entrySet().stream()
-                .map(entry -> {
-                    AgentSpec agent = new AgentSpec();
-                    agent.account = AGENTS + entry.getKey();
-                    agent.owners = List.of(entry.getValue().name());
-                    return agent;
-                })
+                .map(entry -> agent(entry.getKey(), entry.getValue().name()))
                 .toList();
         spec.settingsSigners = spec.people.stream()
                 .filter(person -> person.keys != null)
@@ -59,6 +55,13 @@ final class StarterFiles {
         roster.getMetadata().setName("people");
         roster.setSpec(spec);
         return roster;
+    }
+
+    static AgentSpec agent(String name, String owner) {
+        AgentSpec agent = new AgentSpec();
+        agent.account = AGENTS + name;
+        agent.owners = List.of(owner);
+        return agent;
     }
 
     /** A person without keys. */
@@ -115,7 +118,7 @@ final class StarterFiles {
     }
 
     static String agents(Set<String> names, List<String> installers) {
-        return "# Each agent's service account. It may open changes and read them. List a new agent on the roster too.\n"
+        return "# Each agent's service account. It may open changes and read them. Add one with `holdpoint roster add LOGIN --agent`.\n"
                 + names.stream()
                         .map(name -> "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: \"" + name
                                 + "\", namespace: holdpoint-agents}\n---\n")

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The two policies that a new installation starts with. Only the one for other stages than production has auto-approval rules and keeps approvals.
+ * The two policies that a new installation starts with. Only the one for other stages than production has auto-approval rules.
  *
  * @param highApprovals for tiers high and critical
  */
@@ -15,10 +15,6 @@ record StarterPolicy(int highApprovals) {
     static final String NON_PRODUCTION = "non-production";
 
     private static final int RULE_DAYS = 90;
-    private static final String KEEP = """
-              # Approvals still count when another change was applied first and the new plan has the same effects.
-              keepApprovals: [Low, Normal]
-            """;
 
     private String policy(String name) {
         return """
@@ -35,6 +31,8 @@ record StarterPolicy(int highApprovals) {
     - {tier: Critical, approvals: %2$s, signedTags: 1, touch: NotRequired}
     # The behaviour of this release, such as moves and repairs that people can approve (docs/policy/policies-and-guards.md#editions).
     edition: 2
+    # Approvals still count when another change was applied first and the new plan has the same effects.
+    keepApprovals: [Low, Normal]
     # Deletes old state versions from etcd; final ones only if they have a copy off the cluster (docs/operate/state-versions.md).
     stateRetention: {keepVersions: 20, keepDays: 90, keepIntermediateHours: 24}
   """.formatted(name, highApprovals);
@@ -85,6 +83,6 @@ record StarterPolicy(int highApprovals) {
         return "# The approvals that each tier requires on production stacks (docs/policy/policies-and-guards.md).\n"
                 + policy(PRODUCTION)
                 + "---\n# The same for staging and development stacks, with auto-approval rules (docs/policy/auto-approval.md).\n"
-                + policy(NON_PRODUCTION) + KEEP + rules(until(now));
+                + policy(NON_PRODUCTION) + rules(until(now));
     }
 }

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.forge.ForgeDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -149,14 +150,38 @@ record Team(List<Approver> approvers, Optional<Caller> caller, Map<String, Appro
         }
     }
 
+    /** Only an agent's owners are barred from approving its changes, so colleagues should not share one. */
     private static Map<String, Approver> agents(InitContext context, List<Approver> approvers, Optional<Approver> me) {
+        List<String> given = context.options().agents;
+        if (!given.isEmpty()) {
+            return namedAgents(context, approvers, me, given);
+        }
+        Map<String, Approver> agents = namedAgents(
+                context,
+                approvers,
+                me,
+                List.of("agent"
+                        + me.map(person -> "=" + person.profile().login()).orElse("")));
+        String first = agents.get("agent").name();
+        if (approvers.size() > 1
+                && context.yesOrNo(
+                        "Give each approver their own agent? People who share " + first
+                                + "'s could approve their own work",
+                        true)) {
+            approvers.stream()
+                    .filter(person -> !person.name().equals(first))
+                    .forEach(person -> agents.put(AgentNames.ownedBy(person.name()), person));
+        }
+        return agents;
+    }
+
+    private static Map<String, Approver> namedAgents(
+            InitContext context, List<Approver> approvers, Optional<Approver> me, List<String> names) {
         Map<String, Approver> agents = new LinkedHashMap<>();
-        for (String given : context.options().agents.isEmpty() ? List.of("agent") : context.options().agents) {
+        for (String given : names) {
             String[] parts = given.strip().split("=", 2);
             String name = parts[0];
-            if (!name.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
-                    || name.equals("default")
-                    || agents.containsKey(name)) {
+            if (!AgentNames.isValid(name) || agents.containsKey(name)) {
                 throw InitContext.wrong(
                         "--agent " + name
                                 + ": give each agent its own name of lower-case letters, digits and hyphens, other than default");

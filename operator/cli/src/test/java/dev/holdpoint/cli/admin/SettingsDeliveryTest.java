@@ -15,11 +15,13 @@ import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.TestUser;
 import dev.holdpoint.cli.doctor.SettingsFindings;
+import dev.holdpoint.cli.init.RosterAddCommand;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.settings.proposal.FieldDifference;
 import dev.holdpoint.settings.proposal.RosterKeys;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import dev.holdpoint.testing.GitShop;
+import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
@@ -257,5 +259,27 @@ class SettingsDeliveryTest {
         git.merge(stack);
 
         assertThat(approve("n\n").output()).contains("other/main.tf", "data \"external\"", "version 2");
+    }
+
+    private Cli addAgent(String person, String flag) {
+        return Cli.run(
+                new RosterAddCommand(new TestUser(folder).at(world.now, "")),
+                person,
+                flag,
+                "--timeout=1",
+                "--repo=" + world.clone);
+    }
+
+    @Test
+    void a_person_on_the_roster_gets_an_agent_of_their_own() {
+        Processes.must(world.clone, "git", "config", "user.name", "Ada");
+        Processes.must(world.clone, "git", "config", "user.email", "ada@shop.example");
+        Cli drafted = addAgent("ada", "--agent");
+
+        assertThat(drafted.output()).contains("holdpoint agent kubeconfig ada-agent");
+        String branch = world.git.atServer("for-each-ref", "--format=%(refname)", "refs/heads/holdpoint-settings/");
+        assertThat(branch).as(drafted.output()).isNotEmpty();
+        assertThat(world.git.atServer("show", branch)).containsPattern("holdpoint-agents:ada-agent\\W+owners\\W+ada");
+        assertThat(addAgent("ada", "--agent-name=My Agent").output()).contains("lower-case letters");
     }
 }

@@ -41,16 +41,17 @@ class StarterPolicyTest {
     }
 
     @Test
-    void approvals_are_kept_outside_production_only() throws Exception {
+    void every_stage_keeps_approvals_and_has_the_latest_edition() throws Exception {
         PolicySpec production = ((ChangePolicy)
                         SettingsFile.read("policy", documents.getFirst()).getFirst())
                 .getSpec();
         PolicySpec other =
                 ((ChangePolicy) SettingsFile.read("policy", documents.getLast()).getFirst()).getSpec();
 
-        assertThat(KeptTiers.of(List.of(other))).containsExactly(Tier.LOW, Tier.NORMAL);
-        assertThat(KeptTiers.of(List.of(production))).isEmpty();
-        assertThat(KeptTiers.of(List.of(other, production))).isEmpty();
+        assertThat(KeptTiers.of(List.of(other, production)))
+                .contains(Tier.LOW, Tier.NORMAL)
+                .doesNotContain(Tier.HIGH, Tier.CRITICAL);
+        assertThat(List.of(other.edition, production.edition)).containsOnly(PolicySpec.LATEST_EDITION);
     }
 
     @Test
