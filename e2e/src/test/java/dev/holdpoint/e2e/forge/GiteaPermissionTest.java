@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.CapabilitiesSpec;
+import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.LocalModules;
 import dev.holdpoint.api.Permission;
@@ -11,10 +12,15 @@ import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.ledger.VerifyCommand;
+import dev.holdpoint.core.approval.PlanAllowance;
 import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.reconcile.BaseBranchShop;
+import dev.holdpoint.reconcile.commits.ChangeMessage;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A comment by an eligible person allows a commit with a new capability to be planned. */
 @ExtendWith(GiteaExtension.class)
@@ -56,9 +62,11 @@ final class GiteaPermissionTest extends OnTriggeredStack {
                 .contains("Waiting for approval", "`carl` allowed", "capability-file-read");
     }
 
-    @Test
-    void the_attestor_reads_the_comment_that_allows_a_provider_and_records_it() throws IOException {
+    private long openWithNewProvider(int edition) throws IOException {
         install(settings -> {
+            if (settings instanceof ChangePolicy policy) {
+                policy.getSpec().edition = edition;
+            }
             if (settings instanceof InfrastructureStack stack) {
                 stack.getSpec().capabilities = new CapabilitiesSpec();
                 stack.getSpec().capabilities.newProviders = Permission.Ask;
@@ -73,6 +81,45 @@ final class GiteaPermissionTest extends OnTriggeredStack {
         shop.roles.control();
         sync();
         assertThat(shop.comment()).contains("the provider \"acme/dns\" is new");
+        return number;
+    }
+
+    private String verifiedLedger() {
+        Cli verified = Cli.run(
+                new VerifyCommand(),
+                "--repo=" + shop.world.git.clone("audit"),
+                "--root=" + shop.world.shop.root().hex());
+        assertThat(verified.exit()).as(verified.output()).isZero();
+        return verified.output();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_permission_for_a_provider_is_kept_on_a_new_base_and_the_ledger_names_its_commit(boolean byComment)
+            throws IOException {
+        long number = openWithNewProvider(2);
+        String first = shop.status().permission.commit;
+        BaseBranchShop people = new BaseBranchShop(shop.world, shop.roles);
+        String name = ChangeMessage.place(shop.roles.change());
+        if (byComment) {
+            assertThat(reply("carl", number, "/holdpoint allow " + first)).contains("will be planned");
+        } else {
+            people.allow("ada", PlanAllowance.ref("holdpoint/" + name + "/", first) + "ada", first);
+        }
+
+        people.push("ben", "shop/other.tf", "locals { other = 1 }\n");
+        publish();
+        assertThat(shop.status().branch.changeCommit).isNotEqualTo(first);
+        shop.roles.vote("ada", 1, "approve");
+        shop.roles.vote("ben", 1, "approve");
+        attestUntil("the approval", () -> shop.status().phase == Phase.Approved);
+
+        assertThat(verifiedLedger()).contains("allowed the provider acme/dns in the earlier commit " + first);
+    }
+
+    @Test
+    void the_attestor_reads_the_comment_that_allows_a_provider_and_records_it() throws IOException {
+        long number = openWithNewProvider(1);
         String command = "/holdpoint allow " + shop.status().permission.commit;
         hosted.comment("dora", number, command);
         long comment = hosted.comment("carl", number, command);
@@ -87,12 +134,7 @@ final class GiteaPermissionTest extends OnTriggeredStack {
 
         hosted.comment("carl", number, command);
         attestUntil("the approval", () -> shop.status().phase == Phase.Approved);
-        Cli verified = Cli.run(
-                new VerifyCommand(),
-                "--repo=" + shop.world.git.clone("audit"),
-                "--root=" + shop.world.shop.root().hex());
-        assertThat(verified.exit()).as(verified.output()).isZero();
-        assertThat(verified.output()).contains("carl allowed the provider acme/dns");
+        assertThat(verifiedLedger()).contains("carl allowed the provider acme/dns");
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.holdpoint.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureStack;
@@ -18,6 +20,7 @@ import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.review.text.PullRequestText;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Shop;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A commit with a new capability is planned only after an eligible person has allowed it. */
 @Tag("slow")
@@ -72,23 +77,6 @@ final class CapabilityGateTest {
                 .isEmpty();
     }
 
-    private void allow(String person, String name, String commit) {
-        shop.git(person, "fetch", "-q", "origin", "+refs/holdpoint/*:refs/holdpoint/*");
-        shop.git(
-                person,
-                "-c",
-                "gpg.format=ssh",
-                "-c",
-                "user.signingkey=" + world.shop.keyFile(person),
-                "tag",
-                "-s",
-                "-m",
-                "allow",
-                name,
-                commit);
-        shop.git(person, "push", "-q", "origin", name);
-    }
-
     private String tag(String person) {
         return "holdpoint/agents/more-memory/allow/"
                 + status().permission.commit.substring(0, 12) + "/" + person;
@@ -125,11 +113,11 @@ final class CapabilityGateTest {
                         "shop/read.tf:1",
                         "holdpoint allow agents/more-memory --commit " + status().branch.changeCommit);
 
-        allow("ben", tag("ben"), status().permission.commit);
+        shop.allow("ben", tag("ben"), status().permission.commit);
         assertHeld();
         assertThat(status().message).as("ben owns the agent").contains("ben may not approve this change");
 
-        allow("ada", tag("ada"), status().permission.commit);
+        shop.allow("ada", tag("ada"), status().permission.commit);
         roles.publishRound();
         assertThat(status().permission.allowedBy).isEqualTo("ada");
         assertThat(status().tier).isEqualTo(TierName.High);
@@ -150,7 +138,7 @@ final class CapabilityGateTest {
         assertHeld();
         roles = new ShopAtWork(world, Shop.NOW.plusSeconds(300));
         assertHeld();
-        allow("ada", tag("ada"), status().permission.commit);
+        shop.allow("ada", tag("ada"), status().permission.commit);
         roles = new ShopAtWork(world, Shop.NOW.plusSeconds(600));
         roles.publishRound();
         roles = new ShopAtWork(world, Shop.NOW.plusSeconds(900));
@@ -176,14 +164,14 @@ final class CapabilityGateTest {
         world.change(Phase.Pending);
         assertHeld();
         String first = status().permission.commit;
-        allow("ada", tag("ada"), first);
+        shop.allow("ada", tag("ada"), first);
         shop.push("ben", FILE, READ.formatted("b.txt"));
 
         assertHeld();
         assertThat(status().permission.commit).isNotEqualTo(first);
 
-        allow("ada", tag("old"), first);
-        allow("ada", "v1", status().permission.commit);
+        shop.allow("ada", tag("old"), first);
+        shop.allow("ada", "v1", status().permission.commit);
         shop.git("ben", "push", "-q", "origin", "refs/tags/v1:refs/tags/" + tag("ada"));
         assertHeld();
     }
@@ -210,5 +198,66 @@ final class CapabilityGateTest {
         world.change(Phase.Pending);
 
         assertHeld();
+    }
+
+    private String allowUnderEdition(int edition) {
+        world.signPolicy(policy -> policy.edition = edition);
+        assertHeld();
+        shop.allow("ada", tag("ada"), status().permission.commit);
+        return status().permission.commit;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,", "2, ada"})
+    void from_edition_2_a_permission_survives_an_edit_of_other_inputs_but_not_of_its_own(
+            int edition, String allowedBy) {
+        shop.push("ben", FILE, READ.formatted("a.txt"));
+        world.change(Phase.Pending);
+        String first = allowUnderEdition(edition);
+        roles.publishRound();
+
+        shop.push("ben", "shop/other.tf", "locals { other = 1 }\n");
+        roles = shop.restart();
+        roles.control();
+        assertThat(status().round).isEqualTo(2);
+        assertThat(status().permission.commit).isNotEqualTo(first);
+        assertThat(status().permission.allowedBy).isEqualTo(allowedBy);
+
+        shop.push("ben", FILE, READ.formatted("b.txt"));
+        assertHeld();
+    }
+
+    @Test
+    void other_edits_need_a_new_permission_although_the_capabilities_are_the_same() {
+        shop.commit("ben", FILE, READ.formatted("a.txt"), "Read");
+        shop.git("ben", "push", "-q", "origin", "HEAD:refs/heads/agents/read");
+        world.pushed("refs/heads/agents/read", Phase.Pending);
+        String first = allowUnderEdition(2);
+
+        shop.commit("ben", "shop/other.tf", "output \"key\" { value = local.key }\n", "Show");
+        shop.git("ben", "push", "-q", "origin", "HEAD:refs/heads/agents/read");
+
+        assertHeld();
+        assertThat(status().permission.commit).isNotEqualTo(first);
+    }
+
+    @Test
+    void a_program_of_the_baseline_is_only_noted_under_edition_2() throws IOException {
+        world.signPolicy(policy -> policy.edition = 2);
+        shop.recordApply();
+        ObjectNode plan = (ObjectNode) new ObjectMapper().readTree(roles.rendered());
+        plan.withArray("/configuration/root_module/resources")
+                .addObject()
+                .put("address", "data.external.x")
+                .put("mode", "data")
+                .put("type", "external")
+                .put("name", "x");
+
+        roles.plan(new ObjectMapper().writeValueAsBytes(plan));
+
+        assertThat(status().findings)
+                .extracting(it -> it.severity + " " + it.rule)
+                .contains("note code-runs");
+        assertThat(status().tier).isEqualTo(TierName.Normal);
     }
 }

@@ -13,6 +13,8 @@ import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.branch.KeptPermissions;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import java.time.Clock;
@@ -67,20 +69,29 @@ record ProviderHold(Forges forges, Clock clock) implements ApplyHold {
 
     private Optional<ProviderPermission> permission(AttestorObservation seen) {
         ChangeContext context = seen.context().orElseThrow();
-        PlanAllowance allowance = seen.standing().orElseThrow().allowance(context);
+        ChangeBranch.Standing standing = seen.standing().orElseThrow();
+        return KeptPermissions.allowances(context, standing, clock.instant()).stream()
+                .flatMap(one -> byTag(context, one, sources(seen))
+                        .or(() -> byComment(context, one, sources(seen)))
+                        .map(given ->
+                                one.commit().equals(standing.changeCommit()) ? given : given.givenFor(one.commit()))
+                        .stream())
+                .findFirst();
+    }
+
+    private Optional<ProviderPermission> byTag(ChangeContext context, PlanAllowance allowance, List<String> sources) {
         // Anyone can push a copy of a signed tag, so the ledger does not take the name of the ref.
         return context.repository().tags(context.refs(), allowance.ref()).stream()
                 .flatMap(tag -> allowance
                         .verify(tag, clock.instant())
                         .ok()
                         .map(person -> new ProviderPermission(
-                                sources(seen),
+                                sources,
                                 person,
                                 allowance.origin(),
                                 new ProviderPermission.ByTag(new SignedTag(allowance.ref() + person, tag.raw()))))
                         .stream())
-                .findFirst()
-                .or(() -> byComment(context, allowance, sources(seen)));
+                .findFirst();
     }
 
     /** The comment names the commit in full, so the controller gains nothing by naming another pull request. */

@@ -11,6 +11,7 @@ import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.branch.KeptPermissions;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -45,7 +46,9 @@ final class CapabilityGate {
                         + context.change().getMetadata().getName(),
                 standing.changeCommit());
         this.byComment = context.settings().countsReviews() && allowance.admitsForge();
-        this.allowedBy = comment(context).or(() -> tag(context, now));
+        this.allowedBy = KeptPermissions.allowances(context, standing, now).stream()
+                .flatMap(one -> comment(context, one).or(() -> tag(context, one, now)).stream())
+                .findFirst();
     }
 
     /** Empty if the commit needs no permission. */
@@ -54,16 +57,16 @@ final class CapabilityGate {
         return altered.isEmpty() ? Optional.empty() : Optional.of(new CapabilityGate(context, standing, altered, now));
     }
 
-    private Optional<String> comment(ChangeContext context) {
+    private Optional<String> comment(ChangeContext context, PlanAllowance one) {
         return Optional.ofNullable(context.change().getStatus().pullRequest)
-                .filter(pull -> byComment && allowance.commit().equals(pull.allowedCommit))
+                .filter(pull -> byComment && one.commit().equals(pull.allowedCommit))
                 .map(pull -> pull.allowedBy)
                 .filter(allowance.eligible()::contains);
     }
 
-    private Optional<String> tag(ChangeContext context, Instant now) {
-        for (SignedTag tag : context.repository().tags(context.refs(), allowance.ref())) {
-            switch (allowance.verify(tag, now)) {
+    private Optional<String> tag(ChangeContext context, PlanAllowance one, Instant now) {
+        for (SignedTag tag : context.repository().tags(context.refs(), one.ref())) {
+            switch (one.verify(tag, now)) {
                 case Parsed.Ok<String>(var person) -> {
                     return Optional.of(person);
                 }

@@ -6,6 +6,7 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.branch.KeptPermissions;
 import dev.holdpoint.reconcile.context.AllowedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.OnBase;
@@ -29,13 +30,10 @@ final class ChangeRefs {
      * @param held whether it must stay off the branch
      */
     static List<RefMove> moveTo(ChangeContext context, Optional<String> commit, boolean held) {
-        return Stream.of(
-                        new RefMove(
-                                context.branchRef(),
-                                context.refs().at(context.branchRef()),
-                                commit.filter(any -> !held)),
-                        new RefMove(
-                                context.heldRef(), context.refs().at(context.heldRef()), commit.filter(any -> held)))
+        Stream<RefMove> own = Stream.of(
+                new RefMove(context.branchRef(), context.refs().at(context.branchRef()), commit.filter(any -> !held)),
+                new RefMove(context.heldRef(), context.refs().at(context.heldRef()), commit.filter(any -> held)));
+        return Stream.concat(own, KeptPermissions.keepCommented(context).stream())
                 .filter(move -> !move.seen().equals(move.to()))
                 .toList();
     }
@@ -43,7 +41,7 @@ final class ChangeRefs {
     /** The refs, apart from tags, that are deleted once the change has ended. */
     static List<String> branches(ChangeContext context, SshSigner operator) {
         return Stream.concat(
-                        Stream.of(context.branchRef(), context.heldRef()),
+                        Stream.of(context.branchRef(), context.heldRef(), KeptPermissions.ref(context)),
                         PullRequestBranch.leftOver(context, operator).stream())
                 .filter(ref -> context.refs().at(ref).isPresent())
                 .toList();

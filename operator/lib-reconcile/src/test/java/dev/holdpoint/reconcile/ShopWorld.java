@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile;
 
 import dev.holdpoint.admission.canary.CanaryMessages;
+import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRef;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSource;
@@ -14,6 +15,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanSpec;
+import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
@@ -364,5 +366,13 @@ public final class ShopWorld implements AutoCloseable {
     public void close() {
         repository.close();
         kube.close();
+    }
+
+    /** Signs, records and installs version 2 of the policy. */
+    public void signPolicy(Consumer<PolicySpec> edit) {
+        ChangePolicy policy = shop.policy(2);
+        edit.accept(policy.getSpec());
+        git.append(shop.settings(policy, "ada", "ben"));
+        kube.client().resource(policy).update();
     }
 }

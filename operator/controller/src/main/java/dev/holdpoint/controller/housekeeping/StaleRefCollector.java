@@ -62,7 +62,7 @@ public final class StaleRefCollector {
 
     private static final String CHANGE = "([a-z0-9-]+/[a-z0-9.-]+)";
     private static final Pattern BRANCH =
-            Pattern.compile("refs/(?:heads/)?holdpoint/(?:_pr/)?" + CHANGE + "(?:_[0-9a-f]+)?");
+            Pattern.compile("refs/(?:heads/)?holdpoint/(?:_pr/|_allowed/)?" + CHANGE + "(?:_[0-9a-f]+)?");
     private static final Pattern VOTE = Pattern.compile("refs/tags/holdpoint/" + CHANGE + "/(?:r[1-9][0-9]*|stop)/.+");
 
     private final KubernetesClient client;

@@ -17,6 +17,7 @@ import java.util.Set;
 public record PlanAllowance(Roster roster, String stack, Origin origin, String commit, String tagPrefix, Quorum high) {
 
     private static final int SHORT_COMMIT = 12;
+    private static final String FOLDER = "allow/";
 
     /** A person's tag is this, followed by their name. */
     public String ref() {
@@ -25,7 +26,25 @@ public record PlanAllowance(Roster roster, String stack, Origin origin, String c
 
     /** The same for any change and commit. */
     public static String ref(String tagPrefix, String commit) {
-        return tagPrefix + "allow/" + commit.substring(0, SHORT_COMMIT) + "/";
+        return tagPrefix + FOLDER + commit.substring(0, SHORT_COMMIT) + "/";
+    }
+
+    /** The same people and rules for another commit of the change. */
+    public PlanAllowance forCommit(String other) {
+        return new PlanAllowance(roster, stack, origin, other, tagPrefix, high);
+    }
+
+    /** The refs of the tags for all of the change's commits begin with this. */
+    public String allRefs() {
+        return tagPrefix + FOLDER;
+    }
+
+    /** The commit that this tag validly allows, which may be another one of the change. */
+    public Optional<String> commitAllowedBy(SignedTag tag, Instant now) {
+        return TagObject.parse(tag.raw())
+                .ok()
+                .map(TagObject::object)
+                .filter(other -> forCommit(other).verify(tag, now).ok().isPresent());
     }
 
     /** Whether the word of the forge is enough: only where a review on the forge could be one of the approvals. */

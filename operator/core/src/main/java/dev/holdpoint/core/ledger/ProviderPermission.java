@@ -14,14 +14,17 @@ import java.util.stream.Stream;
  * The part of an approval's ledger entry that says who allowed providers that the stack does not list.
  *
  * @param origin the change's requester and authors, who could not allow it
+ * @param earlierCommit the commit that the person allowed, if the permission was kept from an earlier round
  */
-public record ProviderPermission(List<String> sources, String person, Origin origin, Proof proof) {
+public record ProviderPermission(
+        List<String> sources, String person, Origin origin, Proof proof, Optional<String> earlierCommit) {
     private static final String SOURCES = "providers.txt";
     private static final String TAG_FILE = "allow.tag";
     private static final String PERSON = "Providers-Allowed-By";
     private static final String TAG = "Providers-Tag";
     private static final String ACCOUNT = "Providers-Account";
     private static final String COMMENT = "Providers-Comment";
+    private static final String COMMIT = "Providers-Commit";
 
     /** How the person allowed the change commit. */
     public sealed interface Proof {}
@@ -35,6 +38,15 @@ public record ProviderPermission(List<String> sources, String person, Origin ori
         sources = List.copyOf(sources);
     }
 
+    /** A permission for the approved commit itself. */
+    public ProviderPermission(List<String> sources, String person, Origin origin, Proof proof) {
+        this(sources, person, origin, proof, Optional.empty());
+    }
+
+    public ProviderPermission givenFor(String commit) {
+        return new ProviderPermission(sources, person, origin, proof, Optional.of(commit));
+    }
+
     /** The sources of all providers that were ever allowed for a stack. */
     public static Stream<String> recorded(List<Proven> ledger, String stack) {
         return ledger.stream()
@@ -46,6 +58,10 @@ public record ProviderPermission(List<String> sources, String person, Origin ori
     }
 
     static Optional<ProviderPermission> read(FactReader in) {
+        Optional<String> earlier = in.optional(COMMIT);
+        FactReader.demand(
+                earlier.stream().allMatch(commit -> commit.matches("[0-9a-f]{40}")),
+                "its field " + COMMIT + " is not a commit");
         return in.optional(PERSON)
                 .map(person -> new ProviderPermission(
                         new String(in.attachment(SOURCES), StandardCharsets.UTF_8)
@@ -53,7 +69,8 @@ public record ProviderPermission(List<String> sources, String person, Origin ori
                                 .toList(),
                         person,
                         VoteContextRecord.read(in).origin(),
-                        readProof(in)));
+                        readProof(in),
+                        earlier));
     }
 
     private static Proof readProof(FactReader in) {
@@ -67,6 +84,7 @@ public record ProviderPermission(List<String> sources, String person, Origin ori
 
     void addFields(Map<String, String> fields) {
         fields.put(PERSON, person);
+        earlierCommit.ifPresent(commit -> fields.put(COMMIT, commit));
         fields.putAll(
                 switch (proof) {
                     case ByTag(var tag) -> Map.of(TAG, tag.ref());
@@ -86,6 +104,9 @@ public record ProviderPermission(List<String> sources, String person, Origin ori
 
     /** For a table of the ledger. */
     public String words() {
-        return "; " + person + " allowed the provider " + String.join(", ", sources);
+        return "; " + person + " allowed the provider " + String.join(", ", sources)
+                + earlierCommit
+                        .map(commit -> " in the earlier commit " + commit)
+                        .orElse("");
     }
 }

@@ -15,6 +15,10 @@ public record ScanFinding(String rule, String file, int line, int column, String
     /** The rule for a credential in a pushed file. */
     public static final String CREDENTIAL = "credential-pushed";
 
+    /** Tells the verdict that the baseline has every capability with the same files and inputs. No review shows it. */
+    public static final ScanFinding BASELINE_UNCHANGED =
+            new ScanFinding("", "(all)", 0, 0, "all capabilities are as in the baseline.", "", Weight.NOTE);
+
     /** What follows from a finding. */
     public enum Weight {
         /** The configuration may not be planned. */

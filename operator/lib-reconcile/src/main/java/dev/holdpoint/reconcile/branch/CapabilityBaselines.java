@@ -32,6 +32,7 @@ public final class CapabilityBaselines {
 
     private final ScannedCommits scanned;
     private final BoundedCache<PermissionRequest> found = new BoundedCache<>();
+    private final BoundedCache<Boolean> sameAsEarlier = new BoundedCache<>();
 
     public CapabilityBaselines() {
         this(new ScannedCommits());
@@ -70,6 +71,33 @@ public final class CapabilityBaselines {
                 found.get(key).orElseGet(() -> compare(context.pinnedBy(change.changeCommit()), baselines, since));
         found.put(key, request);
         return request;
+    }
+
+    /** The altered capabilities, or the fact that there are none. A stack without {@code capabilities} has no baseline. */
+    static List<ScanFinding> forVerdict(ChangeContext context, List<ScanFinding> altered) {
+        return altered.isEmpty() && context.settings().stack().getSpec().capabilities != null
+                ? List.of(ScanFinding.BASELINE_UNCHANGED)
+                : altered;
+    }
+
+    /** Whether an earlier commit of the change has the same edits, and all of today's capabilities with the same inputs. */
+    boolean areAsIn(ChangeContext context, ChangeBranch.Standing change, String earlier) {
+        String key = context.settings().digest().hex() + change.changeCommit() + earlier;
+        boolean same = sameAsEarlier
+                .get(key)
+                .orElseGet(() -> new RebuiltEdits(context, change)
+                        .ifSameAs(earlier)
+                        .filter(before -> PermissionRequest.between(
+                                        Optional.of(before),
+                                        change.tree(),
+                                        context.settings().stack().getSpec(),
+                                        provider -> true,
+                                        false)
+                                .findings()
+                                .isEmpty())
+                        .isPresent());
+        sameAsEarlier.put(key, same);
+        return same;
     }
 
     private PermissionRequest compare(

@@ -151,7 +151,10 @@ public final class ChangeBranch {
 
         /** Findings for the verdict that neither the plan nor the files show. */
         public List<ScanFinding> findings(ChangeContext context, InfrastructurePlan plan) {
-            return Stream.of(unapplied.findings(context, plan), altered(context, plan), credentials)
+            return Stream.of(
+                            unapplied.findings(context, plan),
+                            CapabilityBaselines.forVerdict(context, altered(context, plan)),
+                            credentials)
                     .flatMap(List::stream)
                     .toList();
         }

@@ -6,16 +6,11 @@ import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.PlanEffects;
-import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
+import dev.holdpoint.reconcile.branch.RebuiltEdits;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.ModuleAccess;
-import dev.holdpoint.reconcile.edits.ChangeDiff;
-import dev.holdpoint.reconcile.edits.EditsOfChange;
-import dev.holdpoint.reconcile.edits.IntakeEdits;
-import dev.holdpoint.reconcile.modules.PinnedModules;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
 import dev.holdpoint.review.scan.StaticScan;
@@ -65,7 +60,8 @@ record ReplanCheck(
     /** Today's edits, modules, providers and engine on the earlier base commit must give the inputs that were approved. */
     private Optional<String> inputs(String base, Sha256 approved) {
         String lock = Objects.requireNonNullElse(sources.plan().getSpec().lockFile, "");
-        Optional<Tree> before = rebuilt(base)
+        Optional<Tree> before = new RebuiltEdits(context, standing)
+                .on(base)
                 .filter(tree -> RoundDerivation.inputs(context.change(), context.settings(), tree, lock)
                         .equals(approved));
         if (before.isEmpty()) {
@@ -77,29 +73,10 @@ record ReplanCheck(
                 : Optional.of("a provider's configuration or another capability changed");
     }
 
-    /** Downloads nothing, so that the attestor and the apply pod read the same modules: those that the current round pins. */
-    private Optional<Tree> rebuilt(String base) {
-        ChangeContext pinned = new ChangeContext(
-                context.change(),
-                context.settings(),
-                context.repository(),
-                context.refs(),
-                context.ledger(),
-                context.history(),
-                context.state(),
-                new ModuleAccess(Optional.empty(), Optional.of(standing.changeCommit())));
-        if (!context.repository().contains(standing.base(), base)
-                || !(new IntakeEdits().build(pinned, base) instanceof EditsOfChange.Building.Ready ready)) {
-            return Optional.empty();
-        }
-        ModulePackage.Supply modules = stack().moduleDownloads == null
-                ? ModulePackage.Supply.NONE
-                : PinnedModules.at(pinned, context.stack(), standing.changeCommit());
-        return ChangeDiff.files(
-                ChangeDiff.inputs(pinned, stack(), context.repository().write(ready.draft()), modules));
-    }
-
-    /** Provisioners and external data sources raise the tier to high. Terragrunt's hooks and commands appear in no plan. */
+    /**
+     * Terragrunt's hooks and commands appear in no plan. Any other program raises the tier to high, unless it is an unchanged data
+     * source that ran during the plan. Its results are then among the compared effects and files.
+     */
     private Optional<String> programs() {
         return UnitManifest.of(standing.tree(), context.stackPath())
                 .filter(unit -> !unit.hooks().isEmpty()

@@ -10,7 +10,10 @@ import dev.holdpoint.core.ledger.ProviderPermission;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Verifies who allowed an approval's new providers. The list of sources, and the text of a comment, rest on the attestor's signature. */
+/**
+ * Verifies who allowed an approval's new providers. The list of sources, the text of a comment, and the comparison with an earlier
+ * commit rest on the attestor's signature.
+ */
 record ProviderAudit(Roster roster, Instant time) {
     Optional<String> problem(PlanApproved approved) {
         return approved.providers()
@@ -24,7 +27,7 @@ record ProviderAudit(Roster roster, Instant time) {
                 roster,
                 approved.place().stack(),
                 permission.origin(),
-                change.changeCommit(),
+                permission.earlierCommit().orElse(change.changeCommit()),
                 "refs/tags/holdpoint/" + change.namespace() + "/" + change.name() + "/",
                 Quorum.nobody());
         return switch (permission.proof()) {

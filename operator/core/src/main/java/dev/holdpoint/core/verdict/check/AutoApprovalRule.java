@@ -67,8 +67,9 @@ public record AutoApprovalRule(
 
     private static Optional<String> objection(Verdict verdict) {
         return verdict.findings().stream()
-                .filter(finding ->
-                        finding.severity() != Severity.NOTE || finding.rule().equals(PartlyApplied.RULE.name()))
+                .filter(finding -> finding.severity() != Severity.NOTE
+                        || finding.rule().equals(CodeRuns.RULE.name())
+                        || finding.rule().equals(PartlyApplied.RULE.name()))
                 .findFirst()
                 .map(finding -> "the rule " + finding.rule() + " has a finding, which takes precedence");
     }

@@ -4,11 +4,13 @@ import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Program;
+import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.Edition;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +25,8 @@ final class CodeRuns implements Check {
             "code-runs",
             "a resource with a provisioner changes, a data source such as `external` runs a program, or an action"
                     + " is invoked",
-            "refuse; ask, high, if the stack's `permits` allows it",
+            "refuse; ask, high, if the stack's `permits` allows it; from edition 2, a note for a data source that is read"
+                    + " during the plan while all capabilities are as in the baseline",
             "A plan does not show what a program does.");
 
     @Override
@@ -40,7 +43,7 @@ final class CodeRuns implements Check {
         List<Finding> found = new ArrayList<>();
         for (Program program : seen.plan().programs()) {
             switch (program.kind()) {
-                case EXTERNAL -> found.add(finding(seen, program));
+                case EXTERNAL -> found.add(isReviewedAndRead(seen, program) ? note(program) : finding(seen, program));
                 case PROVISIONER -> {
                     if (moving.contains(program.address())) {
                         found.add(finding(seen, program));
@@ -55,6 +58,24 @@ final class CodeRuns implements Check {
             }
         }
         return found;
+    }
+
+    /** A read that the plan defers runs during the apply, with the role that can write. */
+    private static boolean isReviewedAndRead(CheckInput seen, Program program) {
+        return seen.terms().edition().includes(Edition.SECOND)
+                && seen.terms().permits().external()
+                && seen.scan().contains(ScanFinding.BASELINE_UNCHANGED)
+                && seen.plan().actions().stream()
+                        .noneMatch(action -> action.effect() == Effect.READ
+                                && Address.configured(action.address()).equals(program.address()));
+    }
+
+    private static Finding note(Program program) {
+        return RULE.note(Tier.NONE)
+                .at(program.address())
+                .saw("the data source `" + program.name()
+                        + "` runs a local program during the plan, with the same files and inputs as in the baseline.")
+                .approvers("Check the values that the plan takes from it.");
     }
 
     private static Finding finding(CheckInput seen, Program program) {

@@ -25,6 +25,7 @@ final class Scanned implements Check {
     public List<Finding> judge(CheckInput seen) {
         return seen.scan().stream()
                 .filter(found -> !found.rule().equals(ScanFinding.CREDENTIAL))
+                .filter(found -> !found.equals(ScanFinding.BASELINE_UNCHANGED))
                 .map(found -> new Finding(
                         found.rule(),
                         severity(found),
