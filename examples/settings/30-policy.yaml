@@ -4,7 +4,7 @@ metadata:
   name: shop
 spec:
   version: 1
-  # Harmless moves and imports, large removals and repairs can be approved.
+  # The behaviour of this release (docs/policy/policies-and-guards.md#editions).
   edition: 2
   # Without tiers the defaults apply: one approval for tiers low and normal; two for tier high, one of them a signed tag.
   releases:

@@ -1127,6 +1127,29 @@ spec:
                     - NeverApplied
                     type: string
                 type: object
+              endingRules:
+                description: "On a ChangePolicy only: the auto-approval rules that have ended, or will within a week or ten uses."
+                items:
+                  properties:
+                    ended:
+                      description: Whether the rule has expired or is used up.
+                      type: boolean
+                    message:
+                      description: "The time and the uses that are left, for people."
+                      maxLength: 256
+                      type: string
+                    name:
+                      description: Name of the rule.
+                      maxLength: 63
+                      type: string
+                    until:
+                      description: "When the rule expires, in RFC 3339."
+                      maxLength: 40
+                      type: string
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               forgeAudits:
                 description: "On a ChangeRepository only: the latest check of each forge account and of the branch protection. Shown by holdpoint doctor."
                 items:

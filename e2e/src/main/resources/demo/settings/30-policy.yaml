@@ -4,6 +4,9 @@ metadata:
   name: shop
 spec:
   version: 1
+  edition: 2
+  # This estate keeps the strictest refusals of removals, moves and repairs.
+  maintenance: false
   tiers:
     - {tier: None, approvals: 0, signedTags: 0, touch: NotRequired}
     - {tier: Low, approvals: 1, signedTags: 1, touch: NotRequired}

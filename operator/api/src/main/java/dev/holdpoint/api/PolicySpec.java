@@ -87,6 +87,13 @@ public final class PolicySpec {
     @JsonPropertyDescription("Hours until an undecided round expires. Default: 72.")
     public Integer roundHours;
 
+    @Min(1)
+    @Max(10000)
+    @JsonPropertyDescription(
+            "A new change is refused while its requester has this many open ones, on all stacks together."
+                    + " The lowest value that a policy of its stack states applies. Default: 50.")
+    public Integer maxOpenChanges;
+
     @JsonPropertyDescription(
             "Deletes old state versions from the cluster. If no policy of a stack sets it, all are kept. See docs/operate/state-versions.md.")
     public StateRetentionSpec stateRetention;

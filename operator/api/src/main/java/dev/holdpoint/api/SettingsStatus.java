@@ -46,4 +46,9 @@ public class SettingsStatus {
     @JsonPropertyDescription(
             "On a ChangeRepository only: the settings in settingsPath that are merged and not in force. Written by the attestor.")
     public List<UndeliveredSettings> undelivered;
+
+    @Size(max = 16)
+    @JsonPropertyDescription(
+            "On a ChangePolicy only: the auto-approval rules that have ended, or will within a week or ten uses.")
+    public List<EndingRule> endingRules;
 }

@@ -9,6 +9,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.testing.Shop;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drafts through the real controller, attestor and apply gate, without a forge. */
 @Tag("slow")
@@ -170,5 +172,84 @@ class DraftTest {
 
         assertThat(status().phase).isEqualTo(phase);
         assertThat(status().round).isEqualTo(round);
+    }
+
+    @Test
+    void a_requester_at_the_limit_of_open_changes_can_revise_and_gets_room_when_one_ends() {
+        world.signPolicy(policy -> policy.maxOpenChanges = 1);
+        shop.setDraft(false);
+        shop.planRound();
+        InfrastructureChange first = shop.change();
+
+        assertThat(another("second", null).findings).extracting(it -> it.rule).containsExactly("change-limit");
+        assertThat(status().branch).isNull();
+        shop.attest();
+
+        first.getStatus().phase = Phase.Withdrawn;
+        world.kube.client().resource(first).updateStatus();
+        shop.control();
+        assertThat(status().phase).isEqualTo(Phase.Planning);
+        assertThat(another("the-revision", "second").phase).isEqualTo(Phase.Planning);
+    }
+
+    @Test
+    void the_changes_of_another_requester_do_not_count_against_the_limit() {
+        world.signPolicy(policy -> policy.maxOpenChanges = 1);
+        shop.setDraft(false);
+        InfrastructureChange other = new InfrastructureChange();
+        other.getMetadata().setNamespace("agents");
+        other.getMetadata().setName("earlier");
+        other.setSpec(shop.change().getSpec());
+        other.getSpec().requester = "someone-else";
+        world.install(other);
+
+        shop.control();
+
+        assertThat(status().phase).isEqualTo(Phase.Planning);
+    }
+
+    private void freePlan() {
+        world.kube
+                .client()
+                .resource(world.ports().plans().find(ShopWorld.UID, 1).orElseThrow())
+                .delete();
+        shop = new ShopAtWork(world);
+        shop.control();
+        assertThat(status().round).as("a freed plan is not made again at once").isEqualTo(1);
+    }
+
+    @Test
+    void a_draft_whose_plan_was_freed_is_planned_again_when_it_is_ready() {
+        allowOneDraft();
+        shop.planRound();
+        freePlan();
+        assertThat(status().phase).isEqualTo(Phase.Drafted);
+
+        shop.setDraft(false);
+        shop.control();
+
+        assertThat(status().round).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_refused_change_whose_plan_was_freed_still_follows_the_settings_and_the_state(boolean settings) {
+        world.kube.client().resource(shop.change()).delete();
+        shop.plan("{}".getBytes(StandardCharsets.UTF_8));
+        freePlan();
+        shop.attest();
+        shop.control();
+        assertThat(status().phase).isEqualTo(Phase.Refused);
+
+        if (settings) {
+            allowOneDraft();
+            // Without an informer, only a restart empties the cache of settings.
+            shop = new ShopAtWork(world);
+        } else {
+            world.stored("{\"version\": 4, \"serial\": 1, \"lineage\": \"l\", \"resources\": []}");
+        }
+        shop.control();
+
+        assertThat(status().round).isEqualTo(2);
     }
 }

@@ -31,6 +31,7 @@ import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.DraftChecks;
 import dev.holdpoint.reconcile.edits.OnBase;
+import dev.holdpoint.reconcile.edits.OpenChangeLimit;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.round.RoundReader;
 import dev.holdpoint.reconcile.runs.ApplyRuns;
@@ -133,6 +134,7 @@ final class ControllerObserver {
             return facts.withoutRound(context.change(), successions);
         }
         ChangeBranch.Found branch = DraftChecks.objection(context, changes)
+                .or(() -> OpenChangeLimit.objection(context, changes))
                 .or(() -> pushes.objection(context))
                 .map(it -> ChangeBranch.Found.only(new SourceStatus.Refused(List.of(it))))
                 .orElseGet(() -> uploads.checked(context, branches.of(context)));

@@ -26,10 +26,15 @@ record StalePlanCheck(RoundReader rounds) {
                 || stage == FlowPhase.APPROVED
                 || stage == FlowPhase.REJECTED
                 || stage == FlowPhase.DRAFTED;
+        PlanStatus shown = context.change().getStatus().plan;
+        if (plan.isEmpty() && stage == FlowPhase.REFUSED && SnapshotBuilder.isReported(context.change())) {
+            // Retention freed the plan. A lifted guard or a new state must still start a new round.
+            return new StateView(context.state()).basis(shown, context.settings());
+        }
         if (plan.isEmpty()) {
             return planned ? Basis.changed("the plan of this round is gone") : Basis.STANDS;
         }
-        if (stage == FlowPhase.DRAFTED && isHalfOver(context.change().getStatus().plan, now)) {
+        if (stage == FlowPhase.DRAFTED && isHalfOver(shown, now)) {
             return Basis.changed("the draft's plan would leave reviewers less than half of their time");
         }
         if (stage == FlowPhase.APPROVED && keptRoundHasExpired(context, now)) {

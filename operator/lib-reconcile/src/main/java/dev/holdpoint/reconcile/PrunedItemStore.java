@@ -1,9 +1,12 @@
 package dev.holdpoint.reconcile;
 
+import dev.holdpoint.api.BranchStatus;
 import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.ParentChange;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.ports.ChangeObservation;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -34,6 +37,8 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
             "spec.stacks",
             "spec.requester",
             "spec.source.pullRequest.parent.requester",
+            "spec.source.pullRequest.number",
+            "status.branch.changeCommit",
             "status.phase",
             "status.nextActor",
             "status.obstacle",
@@ -60,16 +65,26 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
                 .withCreationTimestamp(whole.getCreationTimestamp())
                 .withDeletionTimestamp(whole.getDeletionTimestamp())
                 .build());
-        outline.setSpec(new ChangeSpec());
-        outline.getSpec().stacks = change.getSpec().stacks;
+        outline.setSpec(of(change.getSpec()));
         if (change.getStatus() != null) {
             outline.setStatus(of(change.getStatus()));
-            if (change.getStatus().queue != null) {
-                // A new leader restores the plan queue from the outlines.
-                outline.getStatus().queue = change.getStatus().queue;
-                outline.getSpec().requester = change.getSpec().askedBy();
-                outline.getSpec().source = new ChangeSource();
+        }
+        return outline;
+    }
+
+    private static ChangeSpec of(ChangeSpec whole) {
+        ChangeSpec outline = new ChangeSpec();
+        outline.stacks = whole.stacks;
+        outline.requester = whole.requester;
+        outline.source = new ChangeSource();
+        if (whole.source != null && whole.source.pullRequest != null) {
+            PullRequestSource pull = new PullRequestSource();
+            pull.number = whole.source.pullRequest.number;
+            if (whole.source.pullRequest.parent != null) {
+                pull.parent = new ParentChange();
+                pull.parent.requester = whole.askedBy();
             }
+            outline.source.pullRequest = pull;
         }
         return outline;
     }
@@ -79,6 +94,12 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
         outline.phase = whole.phase;
         outline.nextActor = whole.nextActor;
         outline.obstacle = whole.obstacle;
+        // A new leader restores the plan queue from the outlines.
+        outline.queue = whole.queue;
+        if (whole.branch != null) {
+            outline.branch = new BranchStatus();
+            outline.branch.changeCommit = whole.branch.changeCommit;
+        }
         if (whole.pullRequest != null) {
             outline.pullRequest = new PullRequestStatus();
             outline.pullRequest.state = whole.pullRequest.state;

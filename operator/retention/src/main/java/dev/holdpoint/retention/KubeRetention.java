@@ -2,6 +2,7 @@ package dev.holdpoint.retention;
 
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.kubernetes.storage.PlanShare;
 import dev.holdpoint.kubernetes.storage.StorageUsage;
 import dev.holdpoint.kubernetes.storage.StoredSecret;
 import dev.holdpoint.ports.Stalled;
@@ -14,10 +15,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,12 +73,16 @@ public final class KubeRetention {
         // Bytes are there before their plan is, and a plan after its change.
         List<StoredSecret> pieces = new ArrayList<>(observation.pieces());
         List<PlanObservation> plans = observation.plans();
-        Set<String> due = due(pieces, plans);
+        RetentionPolicy need = need(pieces, plans);
+        Set<String> due = due(pieces, plans, need);
         for (PlanObservation plan : plans) {
             if (due.contains(plan.uid())) {
-                tried("plan " + plan.name() + " of " + plan.change(), () -> delete(plan, pieces));
+                tried(
+                        "plan " + plan.name() + " of " + plan.change(),
+                        () -> delete(plan, pieces, (now, it) -> now.of(it).isEmpty()));
             }
         }
+        makeRoom(plans.stream().filter(need::canSpare).toList(), pieces);
         List<StoredSecret> loose =
                 pieces.stream().filter(piece -> due.contains(piece.uid())).toList();
         Set<String> named = loose.isEmpty() ? Set.of() : names(observation.plans());
@@ -92,12 +100,33 @@ public final class KubeRetention {
         return room;
     }
 
-    private Set<String> due(List<StoredSecret> pieces, List<PlanObservation> plans) {
+    /** Deletes the largest plans first, so that few changes lose theirs. */
+    private void makeRoom(List<PlanObservation> spare, List<StoredSecret> pieces) {
+        Map<String, Long> sizes = pieces.stream().collect(Collectors.toMap(StoredSecret::name, StoredSecret::bytes));
+        Comparator<PlanObservation> bySize = Comparator.comparingLong(plan -> plan.pieces().stream()
+                .mapToLong(name -> sizes.getOrDefault(name, 0L))
+                .sum());
+        for (PlanObservation plan : spare.stream().sorted(bySize.reversed()).toList()) {
+            if (!PlanShare.of(budget)
+                    .isCrowded(StorageUsage.of(budget, pieces).taken().get(StoredSecret.Kind.PLAN))) {
+                return;
+            }
+            tried(
+                    "plan " + plan.name() + " of " + plan.change(),
+                    () -> delete(plan, pieces, RetentionPolicy::canSpare));
+        }
+    }
+
+    private RetentionPolicy need(List<StoredSecret> pieces, List<PlanObservation> plans) {
         Set<String> named = names(plans);
-        RetentionPolicy need = observation.need(
+        return observation.need(
                 plans,
                 pieces.stream()
                         .anyMatch(piece -> piece.kind() == StoredSecret.Kind.PLAN && !named.contains(piece.name())));
+    }
+
+    private Set<String> due(List<StoredSecret> pieces, List<PlanObservation> plans, RetentionPolicy need) {
+        Set<String> named = names(plans);
         Instant now = clock.instant();
         Set<String> uids = new HashSet<>();
         plans.stream().filter(plan -> need.of(plan).isEmpty()).forEach(plan -> uids.add(plan.uid()));
@@ -119,9 +148,12 @@ public final class KubeRetention {
         }
     }
 
-    private void delete(PlanObservation seen, List<StoredSecret> pieces) {
+    private void delete(
+            PlanObservation seen,
+            List<StoredSecret> pieces,
+            BiPredicate<RetentionPolicy, PlanObservation> stillAllowed) {
         Optional<PlanObservation> now = observation.again(seen);
-        if (now.isEmpty() || observation.needOf(now.get()).of(now.get()).isPresent()) {
+        if (now.isEmpty() || !stillAllowed.test(observation.needOf(now.get()), now.get())) {
             return;
         }
         PlanObservation plan = now.get();

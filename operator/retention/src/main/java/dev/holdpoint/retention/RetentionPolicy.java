@@ -1,5 +1,6 @@
 package dev.holdpoint.retention;
 
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.kubernetes.storage.StoredSecret;
 import dev.holdpoint.ports.ChangeObservation;
 import java.time.Duration;
@@ -28,6 +29,14 @@ public record RetentionPolicy(
 
     /** Why a plan stays; empty when nobody needs it. */
     public Optional<String> of(PlanObservation plan) {
+        ChangeObservation change = changes.get(plan.changeUid());
+        return ofApply(plan)
+                .or(() -> change == null
+                        ? ofDeleted(plan)
+                        : change.hasEnded() ? ofEnded(change) : ofLiving(plan, change));
+    }
+
+    private Optional<String> ofApply(PlanObservation plan) {
         if (granted.contains(plan.changeUid())) {
             return Optional.of("a grant of its change stands");
         }
@@ -37,8 +46,20 @@ public record RetentionPolicy(
                         .isPresent())) {
             return Optional.of("an apply of its change holds a lock");
         }
+        return Optional.empty();
+    }
+
+    /** Whether a plan may be deleted at once when room is short: nobody can approve it, and it is made again if it is needed. */
+    public boolean canSpare(PlanObservation plan) {
         ChangeObservation change = changes.get(plan.changeUid());
-        return change == null ? ofDeleted(plan) : change.hasEnded() ? ofEnded(change) : ofLiving(plan, change);
+        if (change == null || change.hasEnded()) {
+            return of(plan).isEmpty();
+        }
+        return ofApply(plan).isEmpty()
+                && plan.round() == change.round()
+                && change.phase()
+                        .filter(phase -> phase == Phase.Drafted || phase == Phase.Refused)
+                        .isPresent();
     }
 
     /** A lock that names nobody is that of any change of its stack. */

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is deleted and in which order; why something stays is {@code RetentionPolicyTest}'s. */
 @Tag("slow")
@@ -287,5 +289,40 @@ class KubeRetentionTest {
         kube.client().resource(secret).update();
 
         assertThat(retention.look().taken().get(StoredSecret.Kind.PLAN)).isEqualTo(noted - 5 + 700 * 1024);
+    }
+
+    private void enter(Phase phase) {
+        InfrastructureChange change = kube.client()
+                .resources(InfrastructureChange.class)
+                .inNamespace("agents")
+                .withName("more-memory")
+                .get();
+        change.getStatus().phase = phase;
+        kube.client().resource(change).updateStatus();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Drafted, false", "Refused, false", "Planning, true", "AwaitingApproval, true", "Rejected, true"})
+    void a_plan_that_nobody_can_approve_is_freed_only_when_room_is_short(Phase phase, boolean stays) {
+        InfrastructurePlan plan = store(2, 30_000);
+        enter(phase);
+        lookTwice();
+        assertThat(stands(plan)).isTrue();
+
+        new KubeRetention(kube.client(), clock, 100_000).look();
+
+        assertThat(stands(plan)).isEqualTo(stays);
+        assertThat(secrets()).hasSize(stays ? 1 : 0);
+    }
+
+    @Test
+    void a_draft_that_becomes_ready_meanwhile_keeps_its_plan() {
+        InfrastructurePlan plan = store(2, 30_000);
+        enter(Phase.Drafted);
+        once("GET " + path(plan), () -> enter(Phase.AwaitingApproval));
+
+        new KubeRetention(kube.client(), clock, 100_000).look();
+
+        assertThat(stands(plan)).isTrue();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ApprovalStatus;
+import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.DraftsSpec;
@@ -21,9 +22,11 @@ import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.core.verdict.input.DataWaiver;
 import dev.holdpoint.ports.CopyHealth;
 import dev.holdpoint.reconcile.ChangeConditions;
+import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.testing.Shop;
@@ -32,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -399,5 +403,28 @@ class NotifierTest {
         }
         edit.accept(stack.getStatus());
         client.resource(stack).updateStatus();
+    }
+
+    @Test
+    void an_auto_approval_rule_is_sent_once_before_its_end_and_once_after_it_for_all_its_stacks() {
+        Instant end = Instant.parse("2026-11-25T00:00:00Z");
+        ChangePolicy policy = shop.world.shop.standing(2, end.toString(), 50);
+        shop.world.git.append(shop.world.shop.settings(policy, "ada", "ben"));
+        client.resource(policy).update();
+        InfrastructureStack other = shop.world.shop.stack(1);
+        other.getMetadata().setName("other");
+        shop.world.install(other);
+
+        for (Instant now : List.of(Shop.NOW, end.minusSeconds(3600), end)) {
+            shop.world.now = now;
+            new SettingsReporter(client, Lister.uncached(client), shop.world.ports()).report();
+            shop.restart();
+            shop.run(10, 600);
+        }
+
+        assertThat(webhook.events()).containsExactly("auto-approval-ending", "auto-approval-ending");
+        assertThat(item(0).path("detail").asText())
+                .contains("ChangePolicy default", "small-things ends at " + end, "later `until`");
+        assertThat(item(1).path("detail").asText()).contains("covers no more plans");
     }
 }

@@ -4,7 +4,9 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.EndingRule;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import dev.holdpoint.review.text.Sentences;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -44,13 +47,9 @@ public final class SettingsFindings {
         all.forEach((id, object) ->
                 findings.add(references.isUnused(object) ? unused(id, object) : used(id, object, all.keySet())));
         all.forEach((id, object) -> {
-            if (object instanceof ChangePolicy policy
-                    && !references.isUnused(policy)
-                    && policy.getSpec().maintenance == null) {
-                findings.add(
-                        Finding.warning(
-                                id + " refuses large reverts, moves of guarded resources, and repairs",
-                                "add `maintenance: true` with `holdpoint settings edit`, or `false` to keep that (docs/changes/remove-move-and-repair.md)"));
+            if (object instanceof ChangePolicy policy && !references.isUnused(policy)) {
+                edition(id, policy.getSpec()).ifPresent(findings::add);
+                findings.addAll(endingRules(id, policy));
             }
         });
         all.values().forEach(object -> findings.addAll(spareKeys(object)));
@@ -63,6 +62,35 @@ public final class SettingsFindings {
                                 + Sentences.visible(String.valueOf(it.message)),
                         "read them with `holdpoint settings approve` in a clone; sign, correct or revert them"))));
         return findings;
+    }
+
+    /** A policy that states its edition has chosen it. */
+    private static Optional<Finding> edition(String id, PolicySpec policy) {
+        if (policy.edition != null) {
+            return Optional.empty();
+        }
+        List<String> changes = new ArrayList<>();
+        if (policy.maintenance == null) {
+            changes.add("let people approve large reverts, moves of guarded resources and repairs");
+        }
+        if (policy.keepApprovals != null && !policy.keepApprovals.isEmpty()) {
+            changes.add("keep the approvals of plans without effects");
+        }
+        changes.add("plan an expired round again, and close a change only after 30 idle days");
+        changes.add("only note an unchanged `external` data source");
+        changes.add("keep a permission to plan while the edits and capabilities stay the same");
+        return Optional.of(
+                Finding.warning(
+                        id + " has edition 1. Edition 2 would " + String.join("; ", changes),
+                        "sign the policy with `edition: 2`, or with `edition: 1` to keep it as it is (docs/policy/policies-and-guards.md#editions)"));
+    }
+
+    private static List<Finding> endingRules(String id, ChangePolicy policy) {
+        return EndingRule.of(policy).stream()
+                .map(rule -> Finding.warning(
+                        id + ": " + Sentences.visible(rule.message),
+                        EndingRule.REMEDY + " (docs/policy/auto-approval.md#renew-a-rule)"))
+                .toList();
     }
 
     /** A warning, so that `--strict` passes where it did. */

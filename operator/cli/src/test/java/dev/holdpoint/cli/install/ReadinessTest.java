@@ -236,4 +236,32 @@ final class ReadinessTest {
         auditor.run();
         assertThat(forge.obstacle()).isEmpty();
     }
+
+    @Test
+    void doctor_says_what_the_next_edition_would_change_until_the_policy_states_one() {
+        assertThat(SettingsFindings.of(client))
+                .anyMatch(it -> it.well() && it.what().contains("Edition 2 would let people approve large reverts"));
+
+        ChangePolicy policy = world.shop.policy(2);
+        policy.getSpec().maintenance = false;
+        client.resource(policy).update();
+        assertThat(SettingsFindings.of(client))
+                .anyMatch(it -> it.what().contains("Edition 2 would plan an expired round again"));
+
+        policy.getSpec().edition = 1;
+        client.resource(policy).update();
+        assertThat(SettingsFindings.of(client)).noneMatch(it -> it.what().contains("Edition 2"));
+    }
+
+    @Test
+    void doctor_warns_of_an_auto_approval_rule_that_ends_soon() {
+        ChangePolicy policy = world.shop.standing(2, "2026-11-25T00:00:00Z", 50);
+        world.git.append(world.shop.settings(policy, "ada", "ben"));
+        client.resource(policy).update();
+        report();
+
+        assertThat(SettingsFindings.of(client))
+                .anyMatch(it -> it.well()
+                        && it.what().endsWith("small-things ends at 2026-11-25T00:00:00Z, or after 50 more plans"));
+    }
 }

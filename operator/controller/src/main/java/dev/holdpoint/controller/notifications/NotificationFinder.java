@@ -1,9 +1,11 @@
 package dev.holdpoint.controller.notifications;
 
+import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.ports.CreationOrder;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -64,9 +67,26 @@ final class NotificationFinder {
             }
         });
         byUid.keySet().retainAll(candidates);
-        lister.list(InfrastructureStack.class)
-                .forEach(stack -> pending.addAll(new StackNotifications(stack).pending()));
+        pending.addAll(ofStacks());
         return new Found(pending, planning);
+    }
+
+    /** A policy is reported once, with the oldest stack that uses it. */
+    private List<PendingNotification> ofStacks() {
+        Map<String, ChangePolicy> unreported = new HashMap<>();
+        lister.list(ChangePolicy.class)
+                .forEach(policy -> unreported.put(policy.getMetadata().getName(), policy));
+        List<InfrastructureStack> stacks = new ArrayList<>(lister.list(InfrastructureStack.class));
+        stacks.sort(CreationOrder.OLDEST_FIRST);
+        List<PendingNotification> pending = new ArrayList<>();
+        for (InfrastructureStack stack : stacks) {
+            pending.addAll(new StackNotifications(stack)
+                    .pending(stack.getSpec().policies.stream()
+                            .map(unreported::remove)
+                            .filter(Objects::nonNull)
+                            .toList()));
+        }
+        return pending;
     }
 
     private List<PendingNotification> examine(InfrastructureChange outline, Instant now) {

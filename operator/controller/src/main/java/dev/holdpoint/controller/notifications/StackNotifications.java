@@ -1,8 +1,10 @@
 package dev.holdpoint.controller.notifications;
 
+import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.DriftResult;
 import dev.holdpoint.api.DriftStatus;
 import dev.holdpoint.api.DriftedResource;
+import dev.holdpoint.api.EndingRule;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.core.digest.Sha256;
@@ -12,12 +14,13 @@ import dev.holdpoint.ports.notifications.Notification.Reason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides from a stack's status whether a person must be told of drift or of a failed restore drill. */
+/** Decides whether a person must be told of a stack's drift, a failed restore drill, or the end of auto-approval rules. */
 record StackNotifications(InfrastructureStack stack) {
     static final String DRIFT = "drift/";
 
@@ -30,8 +33,10 @@ record StackNotifications(InfrastructureStack stack) {
     /** Time for the issue to be opened, so that the message can link to it. */
     private static final Duration ISSUE_DELAY = Duration.ofMinutes(1);
 
-    List<PendingNotification> pending() {
-        return Stream.concat(drift().stream(), drill().stream())
+    /** @param policies those that are reported with this stack */
+    List<PendingNotification> pending(List<ChangePolicy> policies) {
+        return Stream.of(drift(), drill(), endingRules(policies))
+                .flatMap(Optional::stream)
                 .filter(it -> !notified().contains(it.key()))
                 .toList();
     }
@@ -60,8 +65,7 @@ record StackNotifications(InfrastructureStack stack) {
                 .toList();
         int total = drift.report.total;
         String findings = total + " " + addresses.stream().sorted().toList();
-        String key =
-                DRIFT + Sha256.of(findings.getBytes(StandardCharsets.UTF_8)).shortName(DIGEST_LENGTH);
+        String key = DRIFT + digest(findings);
         List<String> named = addresses.stream().limit(MAX_NAMED).toList();
         String detail = total + (total == 1 ? " resource differs" : " resources differ") + " from the configuration: "
                 + String.join(", ", named) + (total > named.size() ? " and " + (total - named.size()) + " more" : "");
@@ -72,6 +76,31 @@ record StackNotifications(InfrastructureStack stack) {
                 detail,
                 Optional.ofNullable(drift.issue).map(issue -> issue.url),
                 opening ? ISSUE_DELAY : PendingNotification.SHORT_DELAY));
+    }
+
+    /** The key leaves out the uses, so that a rule is reported once before its end and once after it. */
+    private Optional<PendingNotification> endingRules(List<ChangePolicy> policies) {
+        List<String> occasions = new ArrayList<>();
+        List<String> details = new ArrayList<>();
+        for (ChangePolicy policy : policies) {
+            String name = policy.getMetadata().getName();
+            for (EndingRule rule : EndingRule.of(policy)) {
+                occasions.add(name + " " + rule.name + " " + rule.until + " " + rule.ended);
+                details.add("In ChangePolicy " + name + ", " + rule.message + ". ");
+            }
+        }
+        return details.isEmpty()
+                ? Optional.empty()
+                : Optional.of(pending(
+                        Reason.AUTO_APPROVAL_ENDING,
+                        "auto-approval/" + digest(occasions.toString()),
+                        String.join("", details) + "Settings signers can " + EndingRule.REMEDY + ".",
+                        Optional.empty(),
+                        PendingNotification.SHORT_DELAY));
+    }
+
+    private static String digest(String text) {
+        return Sha256.of(text.getBytes(StandardCharsets.UTF_8)).shortName(DIGEST_LENGTH);
     }
 
     private Optional<PendingNotification> drill() {

@@ -26,6 +26,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.DraftChecks;
 import dev.holdpoint.reconcile.edits.OnBase;
+import dev.holdpoint.reconcile.edits.OpenChangeLimit;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
@@ -156,14 +157,16 @@ final class PullRequestObserver {
                 .orElse(PullState.ABSENT);
     }
 
-    /** Whether the change was refused because its requester may not ask at all, or not for a new draft. */
+    /** Whether the change was refused because its requester may not ask at all, or not for a new draft or change. */
     static boolean isUninvited(InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
         return ChangeGroup.phase(change) == Phase.Refused
                 && status.findings != null
                 && status.findings.stream()
                         .anyMatch(it -> NOT_A_REQUESTER.contains(it.rule)
-                                || (change.getSpec().supersedes == null && DraftChecks.RULES.contains(it.rule)));
+                                || (change.getSpec().supersedes == null
+                                        && (DraftChecks.RULES.contains(it.rule)
+                                                || OpenChangeLimit.RULE.equals(it.rule))));
     }
 
     private PullRequestKind kind() {

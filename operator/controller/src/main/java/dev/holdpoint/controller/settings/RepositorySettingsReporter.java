@@ -3,6 +3,7 @@ package dev.holdpoint.controller.settings;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.EndingRule;
 import dev.holdpoint.api.GuardStatus;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
@@ -23,6 +24,7 @@ import dev.holdpoint.settings.SettingsReferences;
 import dev.holdpoint.settings.StagingSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -53,12 +55,14 @@ final class RepositorySettingsReporter {
     /**
      * What all objects of one repository are judged on.
      *
+     * @param ledgers of all repositories, which may share a policy
      * @param installation the conditions that every stack shows
      * @param preconditions where it is bad, stacks have been told
      */
     record Ground(
             Roster roster,
             History history,
+            Collection<History> ledgers,
             List<ChangeConditions.Said> installation,
             ApplyPreconditions preconditions) {}
 
@@ -175,11 +179,24 @@ final class RepositorySettingsReporter {
         switch (object) {
             case ChangeRepository repository -> writer.write(repository, SettingsStatus::new, word);
             case InfrastructureStack stack -> writer.write(stack, SettingsStatus::new, word.and(ground.installation()));
-            case ChangePolicy policy -> writer.write(policy, SettingsStatus::new, word);
+            case ChangePolicy policy ->
+                writer.write(policy, SettingsStatus::new, word, status -> listsEndingRules(policy, status, ground));
             case DeletionGuard guard ->
                 writer.write(guard, GuardStatus::new, word, status -> covers(guard, status, ground.history()));
             case HasMetadata other -> throw new IllegalArgumentException(other.getKind() + " is no kind of settings");
         }
+    }
+
+    /** True if the list has changed. */
+    private boolean listsEndingRules(ChangePolicy policy, SettingsStatus status, Ground ground) {
+        List<EndingRule> ending = AutoApprovalStatus.ending(
+                policy, ground.ledgers(), ports.clock().instant());
+        status.endingRules = ending.isEmpty() ? null : ending;
+        return !messages(ending).equals(messages(EndingRule.of(policy)));
+    }
+
+    private static List<String> messages(List<EndingRule> rules) {
+        return rules.stream().map(rule -> rule.message).toList();
     }
 
     /** Says how much a guard protects; true when that is news. */

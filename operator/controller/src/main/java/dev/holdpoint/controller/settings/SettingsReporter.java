@@ -84,7 +84,7 @@ public final class SettingsReporter {
             switch (here) {
                 case SettingsVerifier.Finding.InForce<Roster>(var judges) -> {
                     grounds.add(new RepositorySettingsReporter.Ground(
-                            judges, ledger.getValue(), installation, preconditions));
+                            judges, ledger.getValue(), histories.values(), installation, preconditions));
                     objects.report(ledger.getKey(), stacks, grounds.getLast());
                 }
                 case SettingsVerifier.Finding.Missing<Roster>(var why)

@@ -6,6 +6,7 @@ import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.reconcile.ShopWorld;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,31 @@ class AutoApprovalStatusTest {
                             "in force; the auto-approval rule small-things never covers aws_db_instance, which holds data;"
                                     + " the auto-approval rule small-things never covers aws_ecs_servise, which is of a type that is"
                                     + " not in the catalog, unless another policy of the stack describes it");
+        }
+    }
+
+    @Test
+    void a_rule_is_listed_from_a_week_or_ten_uses_before_its_end(@TempDir Path folder) {
+        try (ShopWorld world = new ShopWorld(folder)) {
+            Instant end = Instant.parse("2026-12-20T00:00:00Z");
+            Instant notice = end.minus(Duration.ofDays(7));
+            ChangePolicy eleven = world.shop.standing(2, end.toString(), 11);
+            List<History> ledgers = List.of(world.git.append(world.shop.settings(eleven, "ada", "ben")));
+
+            assertThat(AutoApprovalStatus.ending(eleven, ledgers, notice.minusSeconds(1)))
+                    .isEmpty();
+            assertThat(AutoApprovalStatus.ending(eleven, ledgers, notice))
+                    .extracting(it -> it.ended)
+                    .containsExactly(false);
+            assertThat(AutoApprovalStatus.ending(eleven, ledgers, end))
+                    .extracting(it -> it.ended)
+                    .containsExactly(true);
+
+            ChangePolicy ten = world.shop.standing(3, end.toString(), 10);
+            History later = world.git.append(world.shop.settings(ten, "ada", "ben"));
+            assertThat(AutoApprovalStatus.ending(ten, List.of(later, later), world.now))
+                    .extracting(it -> it.message)
+                    .containsExactly("the auto-approval rule small-things ends at " + end + ", or after 10 more plans");
         }
     }
 }

@@ -15,6 +15,7 @@ public record Notification(Reason reason, List<Item> items) {
         APPLY_FAILED("apply-failed", "Apply failed"),
         DRIFT("drift", "Drift found"),
         DRILL_FAILED("drill-failed", "Restore drill failed"),
+        AUTO_APPROVAL_ENDING("auto-approval-ending", "An auto-approval rule needs renewal"),
         TEST("test", "Test message: Holdpoint posts here when a person must act");
 
         private final String event;

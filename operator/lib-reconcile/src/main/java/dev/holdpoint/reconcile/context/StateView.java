@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.PlanSpec;
+import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.api.StateVersion;
@@ -68,11 +69,28 @@ public final class StateView {
     /** Whether a plan still stands on the state and the settings that it was made from. */
     public Basis basis(InfrastructurePlan plan, SettingsInForce settings) {
         PlanSpec spec = plan.getSpec();
-        if (!settings.digest().hex().equals(spec.settings)) {
+        return basis(
+                spec.settings,
+                settings,
+                Objects.equals(current().map(v -> v.digest).orElse(null), spec.stateDigest));
+    }
+
+    /** The same for a plan that is no longer stored. A status may lack the state's digest. */
+    public Basis basis(PlanStatus plan, SettingsInForce settings) {
+        return basis(
+                plan.settings,
+                settings,
+                settings.observes()
+                        || current()
+                                .map(v -> v.lineage.equals(plan.lineage) && v.serial.equals(plan.serial))
+                                .orElse(plan.serial == null));
+    }
+
+    private Basis basis(String plannedWith, SettingsInForce settings, boolean sameState) {
+        if (!settings.digest().hex().equals(plannedWith)) {
             return Basis.changed("the settings changed since it was planned");
         }
-        String digest = current().map(v -> v.digest).orElse(null);
-        if (!Objects.equals(digest, spec.stateDigest)) {
+        if (!sameState) {
             return Basis.changed("the state moved"
                     + current().map(v -> " to serial " + v.serial).orElse("") + " since it was planned");
         }

@@ -4,12 +4,12 @@ import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.CreationOrder;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -24,10 +24,6 @@ public final class DraftChecks {
 
     /** The ids of this class's findings. */
     public static final Set<String> RULES = Set.of(NOT_ALLOWED, LIMIT);
-
-    private static final Comparator<InfrastructureChange> BY_AGE = Comparator.comparing(
-                    (InfrastructureChange it) -> it.getMetadata().getCreationTimestamp())
-            .thenComparing(it -> it.getMetadata().getName());
 
     private DraftChecks() {}
 
@@ -69,7 +65,9 @@ public final class DraftChecks {
                     && other.getSpec().stillDraft()
                     && Withdrawals.of(other).isEmpty()
                     && !isOverLimit(other)
-                    && (isAdmitted(other) || other.getSpec().supersedes != null || BY_AGE.compare(other, change) < 0)) {
+                    && (isAdmitted(other)
+                            || other.getSpec().supersedes != null
+                            || CreationOrder.OLDEST_FIRST.compare(other, change) < 0)) {
                 drafts.add(other);
             }
         });
@@ -108,7 +106,8 @@ public final class DraftChecks {
                 && change.getStatus().findings.stream().anyMatch(it -> LIMIT.equals(it.rule));
     }
 
-    private static boolean isAdmitted(InfrastructureChange change) {
+    /** A change that has its branch keeps its place under a limit. */
+    static boolean isAdmitted(InfrastructureChange change) {
         return change.getStatus() != null && change.getStatus().branch != null;
     }
 }

@@ -64,7 +64,7 @@ class RulesPageTest {
     private static Set<String> namesInCode() throws IOException {
         Pattern name = Pattern.compile(
                 "\"((?:base-rewritten|module-download|terragrunt-(?:dependency|unreadable|unsupported)|base-branch-unknown|configuration-wrong|not-this-stack|"
-                        + "replace-address|plan-options|"
+                        + "replace-address|plan-options|change-limit|"
                         + "(?:author|capability|draft|edit|requester|tree|vote|voter|key|round|scan|source|tier)(?:-[a-z]+)+)(?=\")"
                         + "|[a-z]+(?:-[a-z]+)+(?=: ))");
         Set<String> found = new TreeSet<>();

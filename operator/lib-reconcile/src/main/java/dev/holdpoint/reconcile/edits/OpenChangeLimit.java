@@ -1,0 +1,79 @@
+package dev.holdpoint.reconcile.edits;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.intake.Requester;
+import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.CreationOrder;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.commits.ChangeMessage;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Limits each requester's open changes, so that one cannot take the plan storage and the forge's requests from the others. */
+public final class OpenChangeLimit {
+    public static final String RULE = "change-limit";
+
+    private static final int USUAL = 50;
+
+    private OpenChangeLimit() {}
+
+    /** Why the change may not be planned yet; empty if its requester has room for it. */
+    public static Optional<Objection> objection(ChangeContext context, Changes changes) {
+        InfrastructureChange change = context.change();
+        String requester = change.getSpec().requester;
+        if (DraftChecks.isAdmitted(change)
+                || ParentChanges.of(change).isPresent()
+                || ChangeGroup.isFollowUp(change)
+                || ChangeOperation.of(change).storesState()
+                || requester.equals(Requester.OPERATOR)) {
+            return Optional.empty();
+        }
+        int most = context.settings().policySpecs().stream()
+                .map(policy -> policy.maxOpenChanges)
+                .filter(Objects::nonNull)
+                .min(Integer::compare)
+                .orElse(USUAL);
+        return hasRoom(change, changes, most)
+                ? Optional.empty()
+                : Optional.of(new Objection(
+                        RULE,
+                        "",
+                        requester + " has reached the limit of open changes, which is " + most + ".",
+                        "Withdraw changes that are no longer needed, refused ones too; `holdpoint list` shows them. This one is then planned within minutes."
+                                + " A policy's `maxOpenChanges` sets the limit."));
+    }
+
+    /** Reads only outlines, so that a flood of changes causes no requests. */
+    private static boolean hasRoom(InfrastructureChange change, Changes changes, int most) {
+        Set<String> ahead = new HashSet<>();
+        changes.eachOutline(other -> {
+            if (!ChangeObservation.of(other).hasEnded()
+                    && change.getSpec().requester.equals(other.getSpec().requester)
+                    && ParentChanges.of(other).isEmpty()
+                    && (DraftChecks.isAdmitted(other)
+                            || (ChangeGroup.phase(other) != Phase.Refused
+                                    && CreationOrder.OLDEST_FIRST.compare(other, change) < 0))) {
+                ahead.add(proposal(other));
+            }
+        });
+        ahead.remove(proposal(change));
+        if (change.getSpec().supersedes != null) {
+            ahead.remove(change.getMetadata().getNamespace() + "/" + change.getSpec().supersedes);
+        }
+        return ahead.size() < most;
+    }
+
+    /** The changes of one pull request count once. */
+    private static String proposal(InfrastructureChange change) {
+        PullRequestSource pull = change.getSpec().source.pullRequest;
+        return pull == null ? ChangeMessage.place(change) : "#" + pull.number;
+    }
+}
