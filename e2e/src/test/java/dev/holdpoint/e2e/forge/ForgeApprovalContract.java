@@ -159,7 +159,12 @@ abstract class ForgeApprovalContract extends OnForge {
                 .isEqualTo(
                         Map.of("ben", "voter-in-chain", "carl", "voter-in-chain", unknown("mallory"), "voter-unknown"));
         shop.roles.syncPullRequest();
-        assertThat(shop.comment()).contains("Not counted:", "`ben`: `voter-in-chain: ");
+        shop.roles.syncPullRequest();
+        assertThat(hosted.comments(shop.number()))
+                .satisfiesExactly(
+                        plan -> assertThat(plan).contains("Not counted:", "`ben`: `voter-in-chain: "),
+                        reply -> assertThat(reply).contains("The review by `ben` does not count", "owns the agent"),
+                        reply -> assertThat(reply).contains("The review by `carl` does not count"));
 
         shop.approve("dora");
         assertThat(afterCounting())
@@ -289,19 +294,21 @@ abstract class ForgeApprovalContract extends OnForge {
     }
 
     @Test
-    void request_changes_is_a_rejection_and_stays_one_when_it_is_retracted() throws IOException {
+    void request_changes_is_a_rejection_until_that_person_approves_even_if_it_is_dismissed() throws IOException {
         shop().published();
         shop.requestChanges("carl");
         assertThat(afterCounting()).isEqualTo(Phase.Rejected);
 
         hosted.retractRejection("carl", shop.number());
-        shop.approve("carl");
         shop.approve("dora");
 
         assertThat(afterCounting()).isEqualTo(Phase.Rejected);
         assertThat(shop.status().message).contains("rejected by carl");
         shop.roles.syncPullRequest();
         assertThat(hosted.status(shop.page().headCommit())).contains(State.FAILURE);
+
+        shop.approve("carl");
+        assertThat(afterCounting()).isEqualTo(Phase.Approved);
     }
 
     @Test
