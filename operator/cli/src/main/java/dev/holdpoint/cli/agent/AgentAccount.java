@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 /** An agent's service account, and the two ways in which an installer gives access to it. */
 final class AgentAccount {
     private static final String RBAC = "rbac.authorization.k8s.io";
+    private static final String BINDING = "login-";
 
     private final KubernetesClient client;
     private final String name;
@@ -93,6 +95,7 @@ final class AgentAccount {
 
     /** Lets this user, and no earlier one, impersonate this one account. Admission policy N2 allows that only to an installer. */
     void entrustTo(String user) {
+        refuseSharedLogin(user);
         HasMetadata role = new RoleBuilder()
                 .withMetadata(metadata(binding()))
                 .addNewRule()
@@ -118,9 +121,27 @@ final class AgentAccount {
         }
     }
 
+    /** With one login for two agents, each owner could propose as the other's agent and approve that change. */
+    private void refuseSharedLogin(String user) {
+        var bindings = client.rbac().roleBindings().inNamespace(Namespaces.AGENTS);
+        Optional<String> other = KubeFailure.of(
+                        "list the agents' logins", () -> bindings.list().getItems())
+                .stream()
+                .filter(it -> it.getSubjects().stream().anyMatch(subject -> user.equals(subject.getName())))
+                .map(it -> it.getMetadata().getName())
+                .filter(it -> it.startsWith(BINDING) && !it.equals(binding()))
+                .findFirst();
+        if (other.isPresent()) {
+            throw new UserError(
+                    Exit.BAD_INPUT,
+                    Sentences.visible(user + " already acts as another agent, through the RoleBinding " + other.get())
+                            + "; create an identity for this agent alone");
+        }
+    }
+
     /** The name of the Role and the RoleBinding. With the prefix {@code holdpoint-}, nobody could delete them. */
     String binding() {
-        return "login-" + name;
+        return BINDING + name;
     }
 
     private static ObjectMeta metadata(String name) {

@@ -42,6 +42,12 @@ record RenewingLogin(String user, ExecConfig plugin) {
                 throw wrong(
                         kubeconfig, "is for " + client.getMasterUrl() + "; name one for " + installer.getMasterUrl());
             }
+            if (client.getConfiguration().getImpersonateUsername() != null) {
+                // The agent gets the plugin, and so the identity behind the impersonation.
+                throw wrong(
+                        kubeconfig,
+                        "impersonates another user; remove `as`, and let its plugin sign in as the agent's own identity");
+            }
             String user = new StateClient(client).user();
             if (user.equals(new StateClient(installer).user()) || user.startsWith(AgentNames.ACCOUNT)) {
                 throw wrong(

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.AgentSpec;
 import dev.holdpoint.api.ApproverRoster;
@@ -9,6 +10,7 @@ import dev.holdpoint.cli.Cli;
 import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.testing.KubeServer;
 import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,6 +110,35 @@ class AgentKubeconfigCommandTest {
 
         assertThat(run("ben-agent", "--aws-role=" + ROLE).output()).contains("already signs in to this cluster as ben");
         assertThat(kube.readable()).doesNotContain("impersonate");
+    }
+
+    @Test
+    void a_login_of_another_agent_is_refused() {
+        kube.client()
+                .resource(new ServiceAccountBuilder()
+                        .withNewMetadata()
+                        .withNamespace("holdpoint-agents")
+                        .withName("ada-agent")
+                        .endMetadata()
+                        .build())
+                .create();
+        AgentAccount ben = AgentAccount.of(kube.client(), "ben-agent");
+        ben.entrustTo("shared");
+        ben.entrustTo("shared");
+
+        assertThatThrownBy(() -> AgentAccount.of(kube.client(), "ada-agent").entrustTo("shared"))
+                .hasMessageContaining("login-ben-agent");
+        assertThat(kube.readable()).doesNotContain("login-ada-agent");
+    }
+
+    @Test
+    void a_login_that_hides_the_installer_behind_impersonation_is_refused() throws IOException {
+        Path login = Files.writeString(
+                folder.resolve("login"),
+                Files.readString(folder.resolve("config")) + "    as: holdpoint-agent:ben-agent\n");
+
+        assertThat(run("ben-agent", "--login=" + login).output()).contains("impersonates another user");
+        assertThat(folder.resolve("out")).doesNotExist();
     }
 
     @Test
