@@ -7,6 +7,8 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.testing.Shop;
 import java.nio.charset.StandardCharsets;
@@ -206,6 +208,21 @@ class DraftTest {
         shop.control();
 
         assertThat(status().phase).isEqualTo(Phase.Planning);
+    }
+
+    @Test
+    void refused_edits_with_a_pull_request_count_against_the_limit() {
+        world.signPolicy(policy -> policy.maxOpenChanges = 1);
+        shop.setDraft(false);
+        InfrastructureChange first = shop.change();
+        first.getStatus().phase = Phase.Refused;
+        first.getStatus().branch = null;
+        first.getStatus().pullRequest = new PullRequestStatus();
+        first.getStatus().pullRequest.state = PullRequestState.Open;
+        world.kube.client().resource(first).updateStatus();
+
+        assertThat(another("second", null).findings).extracting(it -> it.rule).containsExactly("change-limit");
+        assertThat(another("the-revision", "more-memory").phase).isEqualTo(Phase.Planning);
     }
 
     private void freePlan() {

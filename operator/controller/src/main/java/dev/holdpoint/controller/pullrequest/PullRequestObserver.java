@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Reads what {@link PullRequestFlow} decides on in one reconcile, and changes nothing. The performer works on the same objects. */
 final class PullRequestObserver {
@@ -112,7 +113,7 @@ final class PullRequestObserver {
                         Withdrawals.of(change),
                         change.getSpec().appliesInPart(),
                         context.settings().observes(),
-                        isUninvited(change),
+                        isUninvited(change, () -> older.get().isPresent()),
                         MergeRules.awaitsUpdate(change),
                         change.getSpec().stillDraft(),
                         mark()),
@@ -157,16 +158,19 @@ final class PullRequestObserver {
                 .orElse(PullState.ABSENT);
     }
 
-    /** Whether the change was refused because its requester may not ask at all, or not for a new draft or change. */
-    static boolean isUninvited(InfrastructureChange change) {
+    /**
+     * Whether the change was refused because its requester may not ask at all, or not for a new draft or change.
+     *
+     * @param inherits whether its predecessor has a pull request for it; {@code spec.supersedes} alone can name anything
+     */
+    static boolean isUninvited(InfrastructureChange change, BooleanSupplier inherits) {
         ChangeStatus status = change.getStatus();
         return ChangeGroup.phase(change) == Phase.Refused
                 && status.findings != null
                 && status.findings.stream()
                         .anyMatch(it -> NOT_A_REQUESTER.contains(it.rule)
-                                || (change.getSpec().supersedes == null
-                                        && (DraftChecks.RULES.contains(it.rule)
-                                                || OpenChangeLimit.RULE.equals(it.rule))));
+                                || ((DraftChecks.RULES.contains(it.rule) || OpenChangeLimit.RULE.equals(it.rule))
+                                        && !inherits.getAsBoolean()));
     }
 
     private PullRequestKind kind() {

@@ -53,7 +53,7 @@ public record Revisions(
                 .filter(newer -> number(newer)
                         .map(change.getStatus().pullRequest.number::equals)
                         .orElseGet(() -> !Phases.stage(ChangeGroup.phase(newer)).isEnd()
-                                && !PullRequestObserver.isUninvited(newer)));
+                                && !PullRequestObserver.isUninvited(newer, () -> true)));
     }
 
     static Optional<Long> number(InfrastructureChange change) {

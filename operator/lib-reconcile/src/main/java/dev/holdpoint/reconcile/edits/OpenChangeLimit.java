@@ -3,6 +3,8 @@ package dev.holdpoint.reconcile.edits;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.intake.Requester;
 import dev.holdpoint.ports.ChangeObservation;
@@ -59,7 +61,7 @@ public final class OpenChangeLimit {
                     && change.getSpec().requester.equals(other.getSpec().requester)
                     && ParentChanges.of(other).isEmpty()
                     && (DraftChecks.isAdmitted(other)
-                            || (ChangeGroup.phase(other) != Phase.Refused
+                            || ((ChangeGroup.phase(other) != Phase.Refused || hasOwnPullRequest(other))
                                     && CreationOrder.OLDEST_FIRST.compare(other, change) < 0))) {
                 ahead.add(proposal(other));
             }
@@ -69,6 +71,12 @@ public final class OpenChangeLimit {
             ahead.remove(change.getMetadata().getNamespace() + "/" + change.getSpec().supersedes);
         }
         return ahead.size() < most;
+    }
+
+    /** Holdpoint also opens a pull request for refused edits, which get no branch. */
+    private static boolean hasOwnPullRequest(InfrastructureChange change) {
+        PullRequestStatus pull = change.getStatus().pullRequest;
+        return change.getSpec().source.pullRequest == null && pull != null && pull.state == PullRequestState.Open;
     }
 
     /** The changes of one pull request count once. */
