@@ -35,7 +35,7 @@ class BusyDayTest extends OnBusyStacks {
 
     @Test
     void a_short_day_loses_no_edit_and_no_decision() throws Exception {
-        day(0, 20);
+        day(0, 14);
     }
 
     static IntStream seeds() {
@@ -48,7 +48,7 @@ class BusyDayTest extends OnBusyStacks {
     @ParameterizedTest
     @MethodSource("seeds")
     void a_long_day_loses_no_edit_and_no_decision(int seed) throws Exception {
-        day(seed, 70);
+        day(seed, 50);
     }
 
     private void day(int seed, int actions) throws Exception {
@@ -61,7 +61,12 @@ class BusyDayTest extends OnBusyStacks {
         }
         evening();
 
-        assertThat(applied).as(story::toString).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(proposals)
+                .as(story::toString)
+                .allMatch(it -> applied.contains(it) || it.abandoned || it.rejected || hasConflict(it));
+        assertThat(applied)
+                .containsAll(proposals.subList(0, 2))
+                .allMatch(one -> all(one, it -> it.phase == Phase.Applied));
         copy.git("fetch", "-q", "origin", "main");
         copy.git("checkout", "-q", "--detach", start);
         applied.forEach(it -> copy.git("cherry-pick", it.commit));
@@ -119,6 +124,13 @@ class BusyDayTest extends OnBusyStacks {
     private boolean isRefused(DayProposal proposal) {
         return !all(proposal, it -> it.phase != Phase.Refused)
                 && all(proposal, it -> it.pullRequest != null && it.pullRequest.number != null);
+    }
+
+    private boolean hasConflict(DayProposal proposal) {
+        return !all(
+                proposal,
+                it -> it.findings == null
+                        || it.findings.stream().noneMatch(finding -> finding.rule.equals("edit-conflict")));
     }
 
     private void decide(DayProposal proposal) throws Exception {

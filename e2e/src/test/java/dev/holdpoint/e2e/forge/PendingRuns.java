@@ -21,7 +21,7 @@ final class PendingRuns implements Runs {
     private final List<RunRequest> waiting = new ArrayList<>();
     private Optional<String> pod = Optional.empty();
 
-    /** The creation time of Jobs. A test that moves the clock far must move this too, or its Jobs are overdue. */
+    /** The creation time of Jobs.  */
     Instant created = Shop.NOW;
 
     private static Key key(RunRequest run) {

@@ -192,6 +192,7 @@ final class SeveralStacks {
             }
         }
         world.now = world.now.plusSeconds(2);
+        runs.created = ports.clock().instant();
         controller.takeInPullRequests(Runnable::run);
         attestor.pollForges();
         for (ChangeReconciler role :

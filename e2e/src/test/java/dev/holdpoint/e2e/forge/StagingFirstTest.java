@@ -92,7 +92,6 @@ class StagingFirstTest extends OnStaging {
                 .isEqualTo(Instant.parse(status(2, "prod").staging.appliedAt).plus(Duration.ofDays(4)));
 
         shop.world.now = end;
-        stacks.runs.created = end;
         awaitMerge();
 
         assertThat(stacks.applies).as("after longer than a round lasts").containsExactly("stage", "prod");

@@ -143,7 +143,6 @@ class CheckpointJourneyTest {
         checkpoint();
         setPhase(Phase.AwaitingApproval);
 
-        shop.vote("ada", 2, "approve");
         shop.attest();
 
         assertThat(shop.change().getStatus().phase).isEqualTo(Phase.Rejected);

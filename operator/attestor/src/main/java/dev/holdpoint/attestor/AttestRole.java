@@ -176,6 +176,7 @@ final class AttestRole implements Role {
     private static String shortfall(AttestorObservation seen) {
         if (!(seen.votes().map(it -> it.votes().ballot()).orElse(null) instanceof Ballot.Pending pending)
                 || seen.snapshot().stage() != FlowPhase.AWAITING_APPROVAL
+                || seen.snapshot().unrecorded() > 0
                 || seen.snapshot().basis().stale().isPresent()) {
             return "";
         }

@@ -156,7 +156,7 @@ final class StackChoice {
                 .findFirst()
                 .map(
                         folder -> "The root module " + Sentences.visible(folder)
-                                + " has no stack yet. Commit and push it on a branch, and have a person run `holdpoint stack add --commit SHA`. Propose it once that stack is signed.");
+                                + " has no stack yet. A person adds one with `holdpoint stack add`: open a pull request with these files, and Holdpoint comments with the whole command.");
     }
 
     static String names(Collection<InfrastructureStack> stacks) {

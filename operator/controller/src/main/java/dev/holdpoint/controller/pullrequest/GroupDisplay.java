@@ -44,7 +44,7 @@ record GroupDisplay(PullRequestDisplay display) {
                 && group.size() >= ChangeGroup.stacksOf(group.getFirst()).size()
                 && group.stream()
                         .map(ChangeGroup::progress)
-                        .noneMatch(it -> it == GroupMember.Progress.PLANNING || it == GroupMember.Progress.DRAFTED);
+                        .noneMatch(it -> it.isPlanning() || it == GroupMember.Progress.DRAFTED);
     }
 
     private static boolean hasPreview(ChangeContext context, PlanStatus plan) {

@@ -94,11 +94,14 @@ public record GroupFlow(List<GroupMember> members) {
         }
         List<GroupMember> unready = unready(stack);
         if (!unready.isEmpty()) {
-            return Optional.of(hold(
+            return Optional.of(
                     areOthersApproved(stack)
-                            ? "approved; no stack is applied until all are next in line: "
-                            : "approved; no stack is applied until all are approved: ",
-                    unready));
+                            ? hold("approved; no stack is applied until all are next in line: ", unready)
+                            : hold(
+                                    "approved; no stack is applied until all are approved: ",
+                                    unready.stream()
+                                            .filter(it -> !it.progress().isInLine())
+                                            .toList()));
         }
         List<GroupMember> before =
                 upstreams(stack).filter(it -> it.progress() != Progress.APPLIED).toList();
@@ -117,14 +120,14 @@ public record GroupFlow(List<GroupMember> members) {
 
     /** Whether an approved stack takes a place in its line, because no other lacks an approval. */
     public boolean areOthersApproved(String stack) {
-        return unready(stack).stream().allMatch(it -> it.progress() == Progress.IN_LINE);
+        return unready(stack).stream().allMatch(it -> it.progress().isInLine());
     }
 
     /** Whether a stack follows one that waits for people, checks or time. */
     public boolean followsDelayed(String stack) {
         return upstreams(stack)
                 .anyMatch(it ->
-                        it.progress() != Progress.APPLIED && it.progress() != Progress.IN_LINE && !isUnderWay(it));
+                        it.progress() != Progress.APPLIED && !it.progress().isInLine() && !isUnderWay(it));
     }
 
     private List<GroupMember> unready(String stack) {
@@ -197,7 +200,8 @@ public record GroupFlow(List<GroupMember> members) {
         return switch (progress) {
             case UNPLANNABLE, DRAFTED, FAILED, STOPPED -> Actor.REQUESTER;
             case UNAPPROVED -> Actor.APPROVERS;
-            case PLANNING, IN_LINE, APPROVED, DELAYED, STARTING, APPLYING, APPLIED, REVIEWED -> Actor.HOLDPOINT;
+            case PLANNING, IN_LINE, REPLANNING, PASSED, APPROVED, DELAYED, STARTING, APPLYING, APPLIED, REVIEWED ->
+                Actor.HOLDPOINT;
         };
     }
 }

@@ -36,8 +36,12 @@ public record GroupMember(
         UNPLANNABLE("cannot be planned"),
         DRAFTED("a draft"),
         UNAPPROVED("waiting for approval"),
-        /** Approved, and behind other changes of its stack or being planned again after them. */
-        IN_LINE("approved, and in line"),
+        /** Approved, and behind other changes of its stack. */
+        IN_LINE("in line"),
+        /** Approved, and being planned again because its turn has come. */
+        REPLANNING("being planned again"),
+        /** Approved, with neither its turn nor a place that others wait for. */
+        PASSED("delayed"),
         APPROVED("approved"),
         /** Approved, and waiting for a reason of its own, such as an apply window. */
         DELAYED("approved, and delayed"),
@@ -54,6 +58,19 @@ public record GroupMember(
 
         Progress(String words) {
             this.words = words;
+        }
+
+        public boolean isPlanning() {
+            return this == PLANNING || this == REPLANNING;
+        }
+
+        /** Whether its current plan has all approvals, and no order yet. */
+        public boolean isApproved() {
+            return this == IN_LINE || this == PASSED || this == APPROVED || this == DELAYED;
+        }
+
+        boolean isInLine() {
+            return this == IN_LINE || this == REPLANNING;
         }
 
         public String words() {

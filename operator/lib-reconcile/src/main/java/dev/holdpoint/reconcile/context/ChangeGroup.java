@@ -168,7 +168,7 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
 
     private static Progress planning(ChangeStatus status) {
         return status != null && status.line != null && Actor.HOLDPOINT.word().equals(status.nextActor)
-                ? Progress.IN_LINE
+                ? Progress.REPLANNING
                 : Progress.PLANNING;
     }
 
@@ -179,7 +179,11 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
             }
             boolean stalled = Stream.of(Actor.PLATFORM, Actor.REQUESTER)
                     .anyMatch(it -> it.word().equals(status.nextActor));
-            return stalled || status.line.yieldsAt != null ? Progress.PLANNING : Progress.IN_LINE;
+            return stalled || status.line.yieldsAt != null ? Progress.PASSED : Progress.IN_LINE;
+        }
+        // Until a stack has its place, another change can still start there first.
+        if (status.line != null && status.line.since == null) {
+            return Progress.IN_LINE;
         }
         return Objects.equals(status.group.delayed, true) ? Progress.DELAYED : Progress.APPROVED;
     }

@@ -67,7 +67,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
             }
             String summary =
                     change.map(it -> new StateText(it.getStatus()).summary()).orElse("Planning");
-            boolean approved = member.progress() == Progress.APPROVED || member.progress() == Progress.DELAYED;
+            boolean approved = member.progress().isApproved();
             return approved && !summary.equals(StateText.WAITS_FOR_RULES) ? "Approved" : summary;
         }
     }
@@ -114,7 +114,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
     }
 
     private String progress() {
-        if (count(Progress.PLANNING) > 0) {
+        if (planning() > 0) {
             return has(StateText.WAITS_FOR_PERMISSION) ? StateText.WAITS_FOR_PERMISSION : "Planning";
         }
         if (count(Progress.DRAFTED) > 0) {
@@ -211,7 +211,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                     : "\nThe applied stacks are merged as soon as no other apply can start. Stacks that are left then get a follow-up"
                             + " on this pull request, with new plans and new approvals.\n";
         }
-        if (count(Progress.PLANNING) > 0) {
+        if (planning() > 0) {
             return "\nWait until all stacks are planned: an earlier review of the pull request does not count.\n";
         }
         boolean blocked = sections.stream().anyMatch(Section::isStopped) && count(Progress.FAILED) == 0;
@@ -235,7 +235,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                 .map(command -> "\n" + MarkdownText.command(command))
                 .collect(Collectors.joining());
         boolean together = open().size() > 1
-                && count(Progress.APPLIED) + count(Progress.PLANNING) == 0
+                && count(Progress.APPLIED) + planning() == 0
                 && sections.stream().noneMatch(Section::isStopped);
         String commands = together
                 ? "\n" + MarkdownText.command(approveAll()) + HowToApprove.REJECT + "\nFor a single stack:\n" + each
@@ -260,5 +260,9 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                 .collect(Collectors.joining(" "));
         return CommandText.approve(
                 changes, new CombinedStatement(open()).digest().hex());
+    }
+
+    private long planning() {
+        return count(Progress.PLANNING) + count(Progress.REPLANNING);
     }
 }
