@@ -173,6 +173,10 @@ public final class ChangeBuilder {
     private Edits merged(InfrastructureChange change, List<FileEditSpec> files, BaseBranch target) {
         String fork = InlineBase.of(change).orElse(target.base());
         if (!repository.contains(target.base(), fork)) {
+            if (files.stream().allMatch(file -> file.operation == EditOperation.Create)) {
+                // New files can undo nothing.
+                return inline(files, withModules(target, intended(files)));
+            }
             return Edits.refused(List.of(new EditFinding(
                     "base-rewritten",
                     target.branch(),
