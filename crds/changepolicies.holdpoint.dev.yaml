@@ -69,6 +69,11 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: atomic
+              edition:
+                description: "Turns on the behaviour of newer releases that loosens a setting. A stack has the lowest edition of its policies. Default: 1. See docs/policy/policies-and-guards.md."
+                maximum: 2.0
+                minimum: 1.0
+                type: integer
               freezes:
                 description: "Periods in which nothing is applied, even within a window."
                 items:
@@ -113,7 +118,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               maintenance:
-                description: "Lets people approve harmless moves and imports, large removals and repairs, and lift a guard without a backup. Every policy of the stack must set it. See docs/changes/remove-move-and-repair.md."
+                description: "Lets people approve harmless moves and imports, large removals and repairs, and lift a guard without a backup. Every policy of the stack must have it. Default: true from edition 2. See docs/changes/remove-move-and-repair.md."
                 type: boolean
               massDestroy:
                 description: Limits on how much one plan may destroy.
@@ -438,7 +443,7 @@ spec:
             type: object
             description: The definition of this ChangePolicy.
             x-kubernetes-validations:
-            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.catalog) == has(oldSelf.catalog) && (!has(self.catalog) || self.catalog == oldSelf.catalog) && has(self.freezes) == has(oldSelf.freezes) && (!has(self.freezes) || self.freezes == oldSelf.freezes) && has(self.keepApprovals) == has(oldSelf.keepApprovals) && (!has(self.keepApprovals) || self.keepApprovals == oldSelf.keepApprovals) && has(self.maintenance) == has(oldSelf.maintenance) && (!has(self.maintenance) || self.maintenance == oldSelf.maintenance) && has(self.massDestroy) == has(oldSelf.massDestroy) && (!has(self.massDestroy) || self.massDestroy == oldSelf.massDestroy) && has(self.releases) == has(oldSelf.releases) && (!has(self.releases) || self.releases == oldSelf.releases) && has(self.rosterPin) == has(oldSelf.rosterPin) && (!has(self.rosterPin) || self.rosterPin == oldSelf.rosterPin) && has(self.roundHours) == has(oldSelf.roundHours) && (!has(self.roundHours) || self.roundHours == oldSelf.roundHours) && has(self.rules) == has(oldSelf.rules) && (!has(self.rules) || self.rules == oldSelf.rules) && has(self.standing) == has(oldSelf.standing) && (!has(self.standing) || self.standing == oldSelf.standing) && has(self.stateRetention) == has(oldSelf.stateRetention) && (!has(self.stateRetention) || self.stateRetention == oldSelf.stateRetention) && has(self.tiers) == has(oldSelf.tiers) && (!has(self.tiers) || self.tiers == oldSelf.tiers) && has(self.windows) == has(oldSelf.windows) && (!has(self.windows) || self.windows == oldSelf.windows))
+            - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.catalog) == has(oldSelf.catalog) && (!has(self.catalog) || self.catalog == oldSelf.catalog) && has(self.edition) == has(oldSelf.edition) && (!has(self.edition) || self.edition == oldSelf.edition) && has(self.freezes) == has(oldSelf.freezes) && (!has(self.freezes) || self.freezes == oldSelf.freezes) && has(self.keepApprovals) == has(oldSelf.keepApprovals) && (!has(self.keepApprovals) || self.keepApprovals == oldSelf.keepApprovals) && has(self.maintenance) == has(oldSelf.maintenance) && (!has(self.maintenance) || self.maintenance == oldSelf.maintenance) && has(self.massDestroy) == has(oldSelf.massDestroy) && (!has(self.massDestroy) || self.massDestroy == oldSelf.massDestroy) && has(self.releases) == has(oldSelf.releases) && (!has(self.releases) || self.releases == oldSelf.releases) && has(self.rosterPin) == has(oldSelf.rosterPin) && (!has(self.rosterPin) || self.rosterPin == oldSelf.rosterPin) && has(self.roundHours) == has(oldSelf.roundHours) && (!has(self.roundHours) || self.roundHours == oldSelf.roundHours) && has(self.rules) == has(oldSelf.rules) && (!has(self.rules) || self.rules == oldSelf.rules) && has(self.standing) == has(oldSelf.standing) && (!has(self.standing) || self.standing == oldSelf.standing) && has(self.stateRetention) == has(oldSelf.stateRetention) && (!has(self.stateRetention) || self.stateRetention == oldSelf.stateRetention) && has(self.tiers) == has(oldSelf.tiers) && (!has(self.tiers) || self.tiers == oldSelf.tiers) && has(self.windows) == has(oldSelf.windows) && (!has(self.windows) || self.windows == oldSelf.windows))
               message: "holdpoint/S1: raise spec.version by one with every edit; within a version only signatures may change"
               reason: FieldValueForbidden
           status:

@@ -70,6 +70,15 @@ spec:
                       maxLength: 512
                       minLength: 1
                       type: string
+                    attributes:
+                      description: "The only attributes that Unprotect and DeleteData apply to, as `status.plan.lifts` of the refused change names them. Without this, they apply to all attributes in edition 1, and to none in edition 2."
+                      items:
+                        maxLength: 256
+                        type: string
+                      maxItems: 64
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: atomic
                     backup:
                       description: "A tested backup. Required to destroy a resource that contains data, keys or secrets, unless `dataNotNeeded` is set."
                       properties:

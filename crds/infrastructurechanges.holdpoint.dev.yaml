@@ -893,6 +893,15 @@ spec:
                           description: The address in the state.
                           maxLength: 512
                           type: string
+                        attributes:
+                          description: The attributes that weaken it or delete its data.
+                          items:
+                            maxLength: 256
+                            type: string
+                          maxItems: 64
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
                         effects:
                           description: The plan's effects on it.
                           items:
@@ -915,6 +924,9 @@ spec:
                           maxItems: 16
                           type: array
                           x-kubernetes-list-type: atomic
+                        masked:
+                          description: "Whether a key in the address is masked, so that the signer must supply it."
+                          type: boolean
                         needsBackup:
                           description: Whether the lift needs `backup` or `dataNotNeeded`.
                           type: boolean

@@ -77,12 +77,14 @@ aws_redshift_cluster:
   acts: {kms_key_id: {unsafe: "*"}, manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
   identity: [cluster_identifier]
   restore: a cluster snapshot
+  expires:
+    - {after: manual_snapshot_retention_period}
 aws_redshift_endpoint_access: {holds: routing, serves: [cluster_identifier]}
-aws_redshift_cluster_snapshot: {holds: data, acts: {manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
+aws_redshift_cluster_snapshot: {holds: data, acts: {manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_identifier], restore: "nothing; a copy that is deleted is gone", expires: [{after: manual_snapshot_retention_period}]}
 aws_redshift_snapshot_copy: {holds: nothing, protects: {holds: data, by: cluster_identifier}, backups: {retention_period: {safe: increasing, floor: 1}}}
 aws_redshift_data_share_authorization: {holds: identity, exposures: {consumer_identifier: {unsafe: "*"}}}
-aws_redshiftdata_statement: {holds: actor, acts: {sql: {unsafe: "*"}}, beyond: "true"}
-aws_redshiftserverless_snapshot: {holds: data, acts: {retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_name], restore: "nothing; a copy that is deleted is gone"}
+aws_redshiftdata_statement: {holds: actor, acts: {sql: {unsafe: "*"}}, beyond: "true", configures: cluster_identifier}
+aws_redshiftserverless_snapshot: {holds: data, acts: {retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_name], restore: "nothing; a copy that is deleted is gone", expires: [{after: retention_period}]}
 aws_redshiftserverless_namespace: {holds: data, identity: [namespace_name], restore: a snapshot or recovery point}
 aws_redshiftserverless_workgroup: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [workgroup_name]}
 aws_dynamodb_table:
@@ -94,6 +96,9 @@ aws_dynamodb_table:
   filled: [ttl, point_in_time_recovery, server_side_encryption]
   identity: [name]
   restore: point in time recovery or an on-demand backup, into a new table
+  expires:
+    - {in: ttl, when: {enabled: "true"}, only: attribute_name}
+    - {in: TimeToLiveSpecification, when: {Enabled: "true"}, only: AttributeName}
 aws_dynamodb_global_table: {holds: data, identity: [name], restore: "another replica, or a backup"}
 aws_dynamodb_table_replica: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {point_in_time_recovery: {safe: "true"}}, restore: "another replica, or a backup"}
 aws_dynamodb_table_item: {holds: data, restore: "a point in time or a backup of its table, into a new table"}
@@ -115,7 +120,7 @@ aws_cloudsearch_domain: {holds: data, identity: [name], restore: "indexing its d
 aws_elasticsearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
 aws_elasticsearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
 aws_keyspaces_keyspace: {holds: data, identity: [name]}
-aws_keyspaces_table: {holds: data, acts: {default_time_to_live: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, backups: {point_in_time_recovery.status: {safe: ENABLED}}, identity: [keyspace_name, table_name], restore: "a point in time within 35 days, where that was on"}
+aws_keyspaces_table: {holds: data, acts: {default_time_to_live: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, backups: {point_in_time_recovery.status: {safe: ENABLED}}, identity: [keyspace_name, table_name], restore: "a point in time within 35 days, where that was on", expires: [{after: default_time_to_live}, {after: DefaultTimeToLive}]}
 aws_timestreamwrite_database: {holds: data, identity: [database_name], restore: a backup that lies outside of it}
 aws_timestreamwrite_table: {holds: data, backups: {retention_properties.magnetic_store_retention_period_in_days: {safe: increasing, floor: 1}}, identity: [database_name, table_name], restore: "a backup that lies outside of it"}
 aws_timestreaminfluxdb_db_instance: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name], restore: a backup that lies outside of it}
@@ -144,6 +149,20 @@ aws_s3_bucket:
   filled: [lifecycle_rule, versioning, replication_configuration, grant]
   identity: [bucket]
   restore: nothing but a replica or a backup; a bucket's name may be taken by others
+  expires:
+    - in: lifecycle_rule
+      when: {enabled: "true"}
+      after: [expiration.days, expiration.date]
+      versions: noncurrent_version_expiration.days
+      prefix: prefix
+      only: tags
+    - in: LifecycleConfiguration.Rules
+      when: {Status: Enabled}
+      after: [ExpirationInDays, ExpirationDate]
+      versions: [NoncurrentVersionExpiration.NoncurrentDays, NoncurrentVersionExpirationInDays]
+      least: [ObjectSizeGreaterThan, NoncurrentVersionExpiration.NewerNoncurrentVersions]
+      prefix: Prefix
+      only: [TagFilters, ObjectSizeLessThan]
 aws_s3_directory_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [bucket], restore: "a copy of its objects elsewhere"}
 aws_s3tables_table_bucket: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
 aws_s3tables_namespace: {holds: data, identity: [namespace], restore: a copy of its objects elsewhere}
@@ -153,7 +172,7 @@ aws_s3tables_table_replication: {holds: nothing, protects: {holds: data, by: tab
 aws_s3vectors_vector_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [vector_bucket_name], restore: "writing its vectors again, from what they were made of"}
 aws_s3vectors_index: {holds: data, identity: [vector_bucket_name, index_name], restore: "writing its vectors again, from what they were made of"}
 aws_s3control_bucket: {holds: data, identity: [bucket], restore: a copy of its objects elsewhere}
-aws_s3control_bucket_lifecycle_configuration: {holds: nothing, acts: {rule.expiration.days: {unsafe: "*"}, rule.expiration.date: {unsafe: "*"}}, identity: [bucket]}
+aws_s3control_bucket_lifecycle_configuration: {holds: nothing, acts: {rule.expiration.days: {unsafe: "*"}, rule.expiration.date: {unsafe: "*"}}, identity: [bucket], configures: bucket, expires: [{in: rule, when: {status: [Enabled, absent]}, after: [expiration.days, expiration.date], prefix: filter.prefix, only: filter.tags}]}
 aws_media_store_container: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
 # The next release under a new name is an everyday change, and one that is deleted is a loss.
 aws_s3_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "a copy elsewhere; the provider deletes its earlier versions with it"}
@@ -174,6 +193,15 @@ aws_s3_bucket_lifecycle_configuration:
     # from there nothing is read before it was restored, which takes hours
     rule.transition.storage_class: {unsafe: [GLACIER, DEEP_ARCHIVE]}
   identity: [bucket]
+  configures: bucket
+  expires:
+    - in: rule
+      when: {status: Enabled}
+      after: [expiration.days, expiration.date]
+      versions: noncurrent_version_expiration.noncurrent_days
+      least: [filter.object_size_greater_than, filter.and.object_size_greater_than, noncurrent_version_expiration.newer_noncurrent_versions]
+      prefix: [prefix, filter.prefix, filter.and.prefix]
+      only: [filter.tag, filter.and.tags, filter.object_size_less_than, filter.and.object_size_less_than]
 aws_s3_bucket_versioning:
   holds: nothing
   protects: {holds: data, by: bucket, resets: "true"}
@@ -271,7 +299,7 @@ aws_msk_serverless_cluster: {holds: data, identity: [cluster_name], restore: "no
 aws_msk_topic: {holds: data, settings: [configs], identity: [cluster_arn, name], restore: "nothing; only those who sent the messages can send them again"}
 aws_kinesisanalyticsv2_application: {holds: data, identity: [name], restore: nothing; an application takes its snapshots along}
 aws_kinesisanalyticsv2_application_snapshot: {holds: data, identity: [application_name, snapshot_name], restore: "nothing; a copy that is deleted is gone"}
-aws_cloudwatch_event_archive: {holds: data, acts: {retention_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+aws_cloudwatch_event_archive: {holds: data, acts: {retention_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "nothing; only those who sent the messages can send them again", expires: [{after: retention_days}, {after: RetentionDays}]}
 aws_mq_broker: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [broker_name], restore: "nothing; only those who sent the messages can send them again"}
 aws_sqs_queue: {holds: data, standards: {kms_master_key_id: {safe: present}}, backups: {message_retention_seconds: {safe: increasing, floor: 60}}, policies: [policy], acts: {kms_master_key_id: {unsafe: "arn:*"}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 aws_sqs_queue_policy: {holds: identity, policies: [policy]}
@@ -326,8 +354,8 @@ aws_kms_key:
   policies: [policy]
   restore: cancelling the deletion within its window; after it, all that was encrypted with it is lost
 # On the day of valid_to, KMS deletes what the key is made of.
-aws_kms_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy], restore: cancelling its deletion within the waiting period}
-aws_kms_replica_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy], restore: cancelling its deletion within the waiting period}
+aws_kms_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy], restore: cancelling its deletion within the waiting period, expires: [{after: valid_to}]}
+aws_kms_replica_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy], restore: cancelling its deletion within the waiting period, expires: [{after: valid_to}]}
 aws_kms_custom_key_store: {holds: keys, identity: [custom_key_store_name]}
 aws_paymentcryptography_key: {holds: keys, restore: cancelling its deletion within the waiting period}
 aws_kms_replica_key: {holds: keys, protections: {enabled: {safe: "true"}}, policies: [policy], restore: cancelling its deletion within the waiting period}
@@ -581,7 +609,7 @@ aws_lightsail_bucket: {holds: data, protections: {force_delete: {safe: "false"}}
 aws_lightsail_instance: {holds: data, identity: [name], restore: "a manual snapshot"}
 aws_lightsail_database: {holds: data, backups: {skip_final_snapshot: {safe: "false"}, backup_retention_enabled: {safe: "true"}}, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [relational_database_name], restore: "a snapshot"}
 aws_lightsail_instance_public_ports: {holds: network, doors: [{in: port_info, sources: [cidrs, ipv6_cidrs], ports: from_port-to_port, protocol: protocol}]}
-aws_emr_cluster: {holds: data, acts: {auto_termination_policy.idle_timeout: {unsafe: "*"}}, protections: {termination_protection: {safe: "true"}}, identity: [name], restore: what its jobs wrote to storage outside of it}
+aws_emr_cluster: {holds: data, acts: {auto_termination_policy.idle_timeout: {unsafe: "*"}}, protections: {termination_protection: {safe: "true"}}, identity: [name], restore: what its jobs wrote to storage outside of it, expires: [{after: auto_termination_policy.idle_timeout}]}
 aws_sagemaker_notebook_instance: {holds: data, exposures: {direct_internet_access: {unsafe: Enabled}}, identity: [name], restore: a copy of its files elsewhere}
 aws_sagemaker_domain: {holds: data, protections: {retention_policy.home_efs_file_system: {safe: Retain}}, identity: [domain_name]}
 aws_sagemaker_user_profile: {holds: data, identity: [user_profile_name]}
@@ -608,7 +636,7 @@ aws_lakeformation_permissions: {holds: identity}
 aws_workspaces_workspace: {holds: data, restore: a copy of its files elsewhere}
 aws_cloud9_environment_ec2: {holds: data, identity: [name], restore: a backup or snapshot of its disks}
 aws_prometheus_workspace: {holds: data, identity: [alias], restore: "nothing; what it measured is not measured again"}
-aws_prometheus_workspace_configuration: {holds: nothing, acts: {retention_period_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [retention_period_in_days], identity: [workspace_id]}
+aws_prometheus_workspace_configuration: {holds: nothing, acts: {retention_period_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [retention_period_in_days], identity: [workspace_id], configures: workspace_id, expires: [{after: retention_period_in_days}]}
 aws_grafana_workspace: {holds: data, identity: [name], restore: an export that was made before}
 aws_kendra_index: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
 aws_connect_instance: {holds: data, identity: [instance_alias]}

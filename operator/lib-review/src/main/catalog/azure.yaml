@@ -47,13 +47,13 @@ azurerm_mysql_flexible_server_firewall_rule: {holds: network, doors: [{sources: 
 azurerm_mariadb_server: {holds: data, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
 azurerm_cosmosdb_account: {holds: data, backups: {backup.interval_in_minutes: {safe: decreasing}, backup.retention_in_hours: {safe: increasing, floor: 8}, backup.tier: {safe: not Continuous7Days}, backup.storage_redundancy: {safe: Local < Zone < Geo}}, exposures: {public_network_access_enabled: {unsafe: "true"}, ip_range_filter: {unsafe: "0.0.0.0"}}, doors: [{sources: ip_range_filter}], identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_sql_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
-azurerm_cosmosdb_sql_container: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
+azurerm_cosmosdb_sql_container: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once", expires: [{after: [default_ttl, analytical_storage_ttl]}]}
 azurerm_cosmosdb_mongo_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
-azurerm_cosmosdb_mongo_collection: {holds: data, acts: {default_ttl_seconds: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
+azurerm_cosmosdb_mongo_collection: {holds: data, acts: {default_ttl_seconds: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once", expires: [{after: [default_ttl_seconds, analytical_storage_ttl]}]}
 azurerm_cosmosdb_cassandra_keyspace: {holds: data, identity: [name], restore: "a request to Azure's support, at once"}
-azurerm_cosmosdb_cassandra_table: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a request to Azure's support, at once"}
+azurerm_cosmosdb_cassandra_table: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a request to Azure's support, at once", expires: [{after: [default_ttl, analytical_storage_ttl]}]}
 azurerm_cosmosdb_gremlin_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
-azurerm_cosmosdb_gremlin_graph: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
+azurerm_cosmosdb_gremlin_graph: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once", expires: [{after: [default_ttl, analytical_storage_ttl]}]}
 azurerm_cosmosdb_table: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
 azurerm_cosmosdb_cassandra_cluster: {holds: data, identity: [name], restore: a backup that lies outside of it}
 azurerm_cosmosdb_cassandra_datacenter: {holds: data, identity: [name], restore: a backup that lies outside of it}
@@ -68,7 +68,7 @@ azurerm_synapse_workspace: {holds: data, exposures: {public_network_access_enabl
 azurerm_synapse_sql_pool: {holds: data, backups: {geo_backup_policy_enabled: {safe: "true"}}, identity: [name]}
 azurerm_synapse_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_kusto_cluster: {holds: data, standards: {purge_enabled: {safe: "false"}}, identity: [name]}
-azurerm_kusto_database: {holds: data, backups: {soft_delete_period: {safe: increasing, floor: 1, absent: forever}}, acts: {soft_delete_period: {unsafe: "P*"}}, identity: [name]}
+azurerm_kusto_database: {holds: data, backups: {soft_delete_period: {safe: increasing, floor: 1, absent: forever}}, acts: {soft_delete_period: {unsafe: "P*"}}, identity: [name], expires: [{after: soft_delete_period}]}
 azurerm_kusto_script: {holds: actor, acts: {script_content: {unsafe: "*"}, url: {unsafe: "*"}, force_an_update_when_value_changed: {unsafe: "*"}}, beyond: "true", identity: [name]}
 azurerm_mssql_managed_database: {holds: data, backups: {short_term_retention_days: {safe: increasing, floor: 1}, long_term_retention_policy.weekly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.monthly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.yearly_retention: {safe: increasing, floor: 1}}, identity: [name], restore: "a point in time, while its instance is there"}
 azurerm_cosmosdb_postgresql_cluster: {holds: data, identity: [name]}
@@ -170,6 +170,15 @@ azurerm_storage_management_policy:
     rule.actions.base_blob.delete_after_days_since_last_access_time_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
     rule.actions.snapshot.delete_after_days_since_creation_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
     rule.actions.version.delete_after_days_since_creation: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
+  configures: storage_account_id
+  expires:
+    - in: rule
+      when: {enabled: "true"}
+      after: [actions.base_blob.delete_after_days_since_modification_greater_than, actions.base_blob.delete_after_days_since_creation_greater_than, actions.base_blob.delete_after_days_since_last_access_time_greater_than]
+      versions: [actions.snapshot.delete_after_days_since_creation_greater_than, actions.version.delete_after_days_since_creation]
+      prefix: filters.prefix_match
+      only: [filters.blob_types, filters.match_blob_index_tag]
+      zero: "true"
 azurerm_managed_disk: {holds: data, standards: {network_access_policy: {safe: not AllowAll}, public_network_access_enabled: {safe: "false"}}, identity: [name], restore: "a snapshot or a backup"}
 # Whoever has its address can download the disk.
 azurerm_managed_disk_sas_token: {holds: identity, credential: "true"}

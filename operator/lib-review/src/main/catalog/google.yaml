@@ -40,10 +40,10 @@ google_spanner_backup_schedule: {holds: nothing, protects: {holds: data, by: dat
 google_bigtable_instance: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [name], restore: "a backup that lies outside of it"}
 # A column family that gets another name is dropped, with all its cells.
 google_bigtable_table: {holds: data, protections: {deletion_protection: {safe: PROTECTED}}, contents: {column_family.family: {safe: unchanged}}, backups: {automated_backup_policy.retention_period: {safe: increasing, floor: 1}}, identity: [name], restore: "a backup, or undelete within seven days"}
-google_bigtable_gc_policy: {holds: nothing, acts: {max_age.duration: {unsafe: "*"}, max_version.number: {unsafe: "*"}, gc_rules: {unsafe: "*"}}, filled: [max_age]}
+google_bigtable_gc_policy: {holds: nothing, acts: {max_age.duration: {unsafe: "*"}, max_version.number: {unsafe: "*"}, gc_rules: {unsafe: "*"}}, filled: [max_age], configures: table, expires: [{after: [max_age.duration, max_age.days, max_version.number, gc_rules], only: [instance_name, column_family, mode]}]}
 google_firestore_database: {holds: data, protections: {delete_protection_state: {safe: DELETE_PROTECTION_ENABLED}}, backups: {point_in_time_recovery_enablement: {safe: POINT_IN_TIME_RECOVERY_ENABLED}}, identity: [name], restore: "a backup or an export, into a new database"}
 google_firestore_backup_schedule: {holds: nothing, protects: {holds: data, by: database}, backups: {retention: {safe: increasing, floor: 1}}}
-google_firestore_field: {holds: nothing, acts: {ttl_config.state: {unsafe: "*"}}}
+google_firestore_field: {holds: nothing, acts: {ttl_config.state: {unsafe: "*"}}, configures: database, expires: [{after: ttl_config.state, only: [collection, field]}]}
 google_firestore_user_creds: {holds: secrets, credential: "true", identity: [database, name], restore: "nothing; a new one is another credential, and each client has to get it"}
 google_redis_instance: {holds: data, backups: {persistence_config.persistence_mode: {safe: not DISABLED}}, standards: {auth_enabled: {safe: "true"}, redis_configs.maxmemory-policy: {safe: noeviction}}, identity: [name], restore: "an exported RDB file"}
 google_redis_cluster: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {persistence_config.mode: {safe: not DISABLED}, automated_backup_config.retention: {safe: increasing, floor: 1}}, identity: [name], restore: "a backup, into a new one"}
@@ -70,7 +70,7 @@ google_vector_search_collection: {holds: data, identity: [collection_id], restor
 google_discovery_engine_data_store: {holds: data, identity: [data_store_id], restore: "indexing its documents again, from where they came"}
 google_discovery_engine_data_connector: {holds: data, identity: [collection_id], restore: "indexing its documents again, from where they came"}
 google_document_ai_processor: {holds: data, identity: [display_name]}
-google_chronicle_data_table: {holds: data, acts: {row_time_to_live: {unsafe: "*"}}, identity: [data_table_id], restore: an export that was made before}
+google_chronicle_data_table: {holds: data, acts: {row_time_to_live: {unsafe: "*"}}, identity: [data_table_id], restore: an export that was made before, expires: [{after: row_time_to_live}]}
 google_oracle_database_autonomous_database: {holds: data, protections: {deletion_protection: {safe: "true"}}, backups: {properties.backup_retention_period_days: {safe: increasing, floor: 1}}, identity: [autonomous_database_id], restore: a backup that lies outside of it}
 google_oracle_database_db_system: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [db_system_id], restore: a backup that lies outside of it}
 google_oracle_database_cloud_vm_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [cloud_vm_cluster_id], restore: a backup that lies outside of it}
@@ -93,8 +93,10 @@ google_bigquery_dataset:
   filled: [access]
   identity: [dataset_id]
   restore: "UNDROP SCHEMA, within its window of time travel (seven days at most)"
+  expires:
+    - {after: [default_table_expiration_ms, default_partition_expiration_ms]}
 google_bigquery_dataset_access: {holds: identity, privileges: {role: {unsafe: [OWNER, roles/bigquery.dataOwner, roles/bigquery.admin]}, domain: {unsafe: "?*"}}, exposures: {special_group: {unsafe: [allUsers, allAuthenticatedUsers]}, iam_member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-google_bigquery_table: {holds: data, where: {type: {VIEW: routing}}, contents: {schema.name: {safe: unchanged}}, protections: {deletion_protection: {safe: "true"}}, acts: {expiration_time: {unsafe: "*"}, time_partitioning.expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [table_id], restore: "a table snapshot, or time travel (seven days at most)"}
+google_bigquery_table: {holds: data, where: {type: {VIEW: routing}}, contents: {schema.name: {safe: unchanged}}, protections: {deletion_protection: {safe: "true"}}, acts: {expiration_time: {unsafe: "*"}, time_partitioning.expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [table_id], restore: "a table snapshot, or time travel (seven days at most)", expires: [{after: [expiration_time, time_partitioning.expiration_ms]}]}
 google_bigquery_job: {holds: actor, replace: new-version, acts: {query.query: {unsafe: "*"}, load.source_uris: {unsafe: "*"}, copy.source_tables.table_id: {unsafe: "*"}, extract.destination_uris: {unsafe: "*"}}, beyond: "true"}
 google_bigquery_row_access_policy: {holds: identity, standards: {filter_predicate: {safe: unchanged}}, identity: [dataset_id, table_id, policy_id]}
 google_bigquery_dataset_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
@@ -111,6 +113,13 @@ google_storage_bucket:
   acts: {lifecycle_rule.action.type: {unsafe: Delete}, retention_policy.is_locked: {unsafe: "true"}, encryption.default_kms_key_name: {unsafe: "*"}}
   identity: [name]
   restore: "soft delete, while its time lasts (seven days unless it was changed): the bucket first, then its objects"
+  expires:
+    - in: lifecycle_rule
+      when: {action.type: Delete}
+      archived: {condition.with_state: ARCHIVED, condition.num_newer_versions: "*", condition.days_since_noncurrent_time: "*", condition.noncurrent_time_before: "*"}
+      least: [condition.age, condition.days_since_noncurrent_time, condition.days_since_custom_time, condition.num_newer_versions]
+      prefix: condition.matches_prefix
+      only: [condition.matches_suffix, condition.matches_storage_class, condition.created_before, condition.custom_time_before, condition.noncurrent_time_before]
 google_storage_bucket_object: {holds: data, replace: new-version, protections: {temporary_hold: {safe: "true"}, event_based_hold: {safe: "true"}}, overwrites: "true", identity: [bucket, name], restore: "an earlier version, or soft delete while its time lasts"}
 google_storage_folder: {holds: nothing, where: {force_destroy: {"true": data}}, protections: {force_destroy: {safe: "false"}}, identity: [bucket, name]}
 google_storage_bucket_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
@@ -211,7 +220,7 @@ google_vmwareengine_private_cloud: {holds: data, identity: [name]}
 google_vmwareengine_cluster: {holds: data, identity: [parent, name], restore: a backup that lies outside of it}
 google_looker_instance: {holds: data, identity: [name], restore: an export that was made before}
 google_app_engine_application: {holds: data}
-google_dataproc_cluster: {holds: data, acts: {cluster_config.lifecycle_config.idle_delete_ttl: {unsafe: "*"}, cluster_config.lifecycle_config.auto_delete_time: {unsafe: "*"}}, identity: [name], restore: what its jobs wrote to storage outside of it}
+google_dataproc_cluster: {holds: data, acts: {cluster_config.lifecycle_config.idle_delete_ttl: {unsafe: "*"}, cluster_config.lifecycle_config.auto_delete_time: {unsafe: "*"}}, identity: [name], restore: what its jobs wrote to storage outside of it, expires: [{after: [cluster_config.lifecycle_config.idle_delete_ttl, cluster_config.lifecycle_config.auto_delete_time]}]}
 
 # keys, secrets and identity
 google_kms_key_ring: {holds: keys, identity: [name]}
@@ -223,9 +232,9 @@ google_kms_crypto_key_version: {holds: keys, protections: {state: {safe: ENABLED
 google_kms_crypto_key_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_kms_crypto_key_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_kms_crypto_key_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
-google_secret_manager_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it"}
+google_secret_manager_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it", expires: [{after: [ttl, expire_time]}]}
 google_secret_manager_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}, restore: "its value, where somebody still has it"}
-google_secret_manager_regional_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it"}
+google_secret_manager_regional_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it", expires: [{after: [ttl, expire_time]}]}
 google_secret_manager_regional_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}, restore: "its value, where somebody still has it"}
 google_secret_manager_secret_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_secret_manager_secret_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
@@ -372,7 +381,7 @@ google_compute_managed_ssl_certificate: {holds: routing, identity: [name]}
 google_dns_managed_zone: {holds: routing, where: {force_destroy: {"true": data}}, protections: {force_destroy: {safe: "false"}}, standards: {dnssec_config.state: {safe: "on"}}, identity: [name], restore: "writing its records again, and its new name servers into the domain"}
 google_dns_record_set: {holds: routing, identity: [managed_zone, name, type]}
 google_pubsub_topic: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
-google_pubsub_subscription: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, acts: {expiration_policy.ttl: {unsafe: "*s"}}, exposures: {push_config.push_endpoint: {unsafe: "?*"}}, filled: [expiration_policy], identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+google_pubsub_subscription: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, acts: {expiration_policy.ttl: {unsafe: "*s"}}, exposures: {push_config.push_endpoint: {unsafe: "?*"}}, filled: [expiration_policy], identity: [name], restore: "nothing; only those who sent the messages can send them again", expires: [{after: expiration_policy.ttl}]}
 google_pubsub_lite_topic: {holds: data, backups: {retention_config.per_partition_bytes: {safe: increasing, floor: 1}, retention_config.period: {safe: increasing, floor: 1, absent: forever}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 google_managed_kafka_cluster: {holds: data, identity: [cluster_id], restore: "nothing; only those who sent the messages can send them again"}
 # How long it keeps messages stands in `configs`, under names with dots: so any other value there is asked about.

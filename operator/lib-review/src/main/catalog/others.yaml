@@ -44,7 +44,7 @@ cloudflare_logpush_job: {holds: actor, protections: {enabled: {safe: "true"}}}
 cloudflare_queue: {holds: data, identity: [queue_name], restore: "nothing; only those who sent the messages can send them again"}
 cloudflare_r2_managed_domain: {holds: routing, exposures: {enabled: {unsafe: "true"}}}
 cloudflare_r2_bucket_lock: {holds: nothing, protects: {holds: data, by: bucket_name}}
-cloudflare_r2_bucket_lifecycle: {holds: nothing, acts: {rules.delete_objects_transition.condition.max_age: {unsafe: "*"}}}
+cloudflare_r2_bucket_lifecycle: {holds: nothing, acts: {rules.delete_objects_transition.condition.max_age: {unsafe: "*"}}, configures: bucket_name, expires: [{in: rules, when: {enabled: "true"}, after: [delete_objects_transition.condition.max_age, delete_objects_transition.condition.date], prefix: conditions.prefix}]}
 cloudflare_workers_script: {holds: compute, acts: {migrations.deleted_classes: {unsafe: "?*"}}, identity: [script_name]}
 cloudflare_account_member: {holds: identity, privileges: {roles: {unsafe: "*"}}, identity: [email]}
 
@@ -125,7 +125,7 @@ mongodbatlas_flex_cluster: {holds: data, identity: [name], restore: a backup tha
 mongodbatlas_project: {holds: data, identity: [name]}
 mongodbatlas_cloud_backup_snapshot: {holds: data, restore: "nothing; a copy that is deleted is gone"}
 mongodbatlas_cloud_backup_schedule: {holds: nothing, protects: {holds: data, by: cluster_name}, backups: {policy_item_hourly.retention_value: {safe: increasing, floor: 1}, policy_item_daily.retention_value: {safe: increasing, floor: 1}, policy_item_weekly.retention_value: {safe: increasing, floor: 1}, policy_item_monthly.retention_value: {safe: increasing, floor: 1}, restore_window_days: {safe: increasing, floor: 1}, copy_settings: {safe: present}}}
-mongodbatlas_online_archive: {holds: data, acts: {criteria.expire_after_days: {unsafe: "*"}, data_expiration_rule.expire_after_days: {unsafe: "*"}}, beyond: "true"}
+mongodbatlas_online_archive: {holds: data, acts: {criteria.expire_after_days: {unsafe: "*"}, data_expiration_rule.expire_after_days: {unsafe: "*"}}, beyond: "true", expires: [{after: data_expiration_rule.expire_after_days}]}
 snowflake_database: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [name], restore: "UNDROP, within its time of retention"}
 snowflake_schema: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [database, name], restore: "UNDROP, within its time of retention"}
 snowflake_table: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [database, schema, name], restore: "UNDROP, within its time of retention"}
@@ -152,7 +152,7 @@ vault_nomad_secret_backend: {holds: secrets, identity: [backend], restore: nothi
 vault_rabbitmq_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
 vault_terraform_cloud_secret_backend: {holds: secrets, identity: [backend], restore: nothing; unmounting deletes what is in it}
 vault_kmip_secret_backend: {holds: keys, identity: [path], restore: nothing; unmounting deletes what is in it}
-vault_kv_secret_v2: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, acts: {custom_metadata.delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [custom_metadata], overwrites: "true", identity: [mount, name], restore: "undeleting its version, unless all versions were deleted"}
+vault_kv_secret_v2: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, acts: {custom_metadata.delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [custom_metadata], overwrites: "true", identity: [mount, name], restore: "undeleting its version, unless all versions were deleted", expires: [{after: custom_metadata.delete_version_after}]}
 vault_generic_secret: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, privileges: {path: {unsafe: ["sys/*", "auth/*", "identity/*"]}}, overwrites: "true", identity: [path], restore: "its value, where somebody still has it"}
 # It writes to any path of Vault, and deletes that path when it goes.
 vault_generic_endpoint: {holds: unknown, where: {path: {"sys/mounts/*": secrets, "sys/namespaces/*": secrets, "*/data/*": secrets, "*/metadata/*": secrets, "*/keys/*": keys}}, acts: {path: {unsafe: "*"}, data_json: {unsafe: "*"}}, beyond: "true", identity: [path]}
@@ -173,7 +173,7 @@ vault_transform_transformation: {holds: keys, protections: {deletion_allowed: {s
 vault_secrets_sync_association: {holds: actor, exposures: {secret_name: {unsafe: "*"}}}
 vault_audit: {holds: nothing, protects: {holds: secrets, by: path}, exposures: {options.log_raw: {unsafe: "true"}}}
 vault_pki_secret_backend_role: {holds: identity, privileges: {allow_any_name: {unsafe: "true"}}, identity: [backend, name]}
-vault_kv_secret_backend_v2: {holds: nothing, backups: {max_versions: {safe: increasing, floor: 1}}, acts: {delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}}
+vault_kv_secret_backend_v2: {holds: nothing, backups: {max_versions: {safe: increasing, floor: 1}}, acts: {delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, configures: mount, expires: [{after: delete_version_after}]}
 vault_raft_snapshot_agent_config: {holds: nothing, protects: {holds: secrets, by: name}, backups: {retain: {safe: increasing, floor: 1}}}
 vault_kubernetes_auth_backend_role: {holds: identity, privileges: {bound_service_account_names: {unsafe: "\\*"}, bound_service_account_namespaces: {unsafe: "\\*"}, token_policies: {unsafe: ["*admin*", root]}}, identity: [backend, role_name]}
 vault_*_auth_backend_role: {holds: identity, privileges: {token_policies: {unsafe: ["*admin*", root]}}}
@@ -202,7 +202,7 @@ digitalocean_volume_snapshot: {holds: data, identity: [name], restore: "nothing;
 digitalocean_firewall: {holds: network, doors: [{in: inbound_rule, sources: source_addresses, ports: port_range, protocol: protocol}], identity: [name]}
 digitalocean_database_firewall: {holds: network, doors: [{in: rule, sources: value, when: {type: ip_addr}}]}
 digitalocean_volume: {holds: data, identity: [name], restore: "a snapshot"}
-digitalocean_spaces_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {versioning.enabled: {safe: "true"}}, exposures: {acl: {unsafe: public-read}}, acts: {lifecycle_rule.expiration.days: {unsafe: "*"}}, identity: [name], restore: "a copy of its objects elsewhere"}
+digitalocean_spaces_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {versioning.enabled: {safe: "true"}}, exposures: {acl: {unsafe: public-read}}, acts: {lifecycle_rule.expiration.days: {unsafe: "*"}}, identity: [name], restore: "a copy of its objects elsewhere", expires: [{in: lifecycle_rule, when: {enabled: "true"}, after: [expiration.days, expiration.date], versions: noncurrent_version_expiration.days, prefix: prefix}]}
 digitalocean_domain: {holds: data, identity: [name], restore: writing its records again}
 hcloud_server: {holds: data, protections: {delete_protection: {safe: "true"}, rebuild_protection: {safe: "true"}}, backups: {backups: {safe: "true"}}, identity: [name], restore: "a snapshot; its automatic backups go with it"}
 hcloud_volume: {holds: data, protections: {delete_protection: {safe: "true"}}, identity: [name], restore: a backup that lies outside of it}

@@ -44,4 +44,9 @@ public final class GuardLift {
     @JsonPropertyDescription(
             "States that no backup exists, and why the data is not needed. Requires `effects`, `resource` and the policy option `maintenance`.")
     public String dataNotNeeded;
+
+    @Size(min = 1, max = 64)
+    @JsonPropertyDescription(
+            "The only attributes that Unprotect and DeleteData apply to, as `status.plan.lifts` of the refused change names them. Without this, they apply to all attributes in edition 1, and to none in edition 2.")
+    public List<@Size(max = 256) String> attributes;
 }

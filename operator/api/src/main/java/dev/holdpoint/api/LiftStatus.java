@@ -29,4 +29,11 @@ public final class LiftStatus {
 
     @JsonPropertyDescription("Whether `dataNotNeeded` counts only after 24 hours.")
     public Boolean waits;
+
+    @Size(min = 1, max = 64)
+    @JsonPropertyDescription("The attributes that weaken it or delete its data.")
+    public List<@Size(max = 256) String> attributes;
+
+    @JsonPropertyDescription("Whether a key in the address is masked, so that the signer must supply it.")
+    public Boolean masked;
 }

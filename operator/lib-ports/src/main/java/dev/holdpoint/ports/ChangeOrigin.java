@@ -26,7 +26,10 @@ public sealed interface ChangeOrigin {
     record Base() implements ChangeOrigin {}
 
     static ChangeOrigin of(InfrastructureChange change) {
-        ChangeSource source = change.getSpec().source;
+        return ofSource(change.getSpec().source);
+    }
+
+    static ChangeOrigin ofSource(ChangeSource source) {
         if (source.pullRequest != null) {
             return new PullRequest(source.pullRequest);
         }

@@ -131,7 +131,8 @@ public final class LiftHistory {
                                 .flatMap(List::stream)
                                 .map(Lift::kind)
                                 .collect(Collectors.toSet()),
-                        Objects.requireNonNullElse(lift.resource, "")));
+                        Objects.requireNonNullElse(lift.resource, ""),
+                        Set.copyOf(Objects.requireNonNullElse(lift.attributes, List.of()))));
     }
 
     private static TestedBackup backup(BackupRecord signed) {

@@ -34,7 +34,6 @@ import dev.holdpoint.core.plan.PriorState;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.StateResource;
 import dev.holdpoint.core.plan.StateValues;
-import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.scan.StackSource;
 import dev.holdpoint.core.verdict.Finding;
@@ -124,11 +123,6 @@ class PlanDerivationTest {
             @Override
             public Optional<StateValues> stateValues(byte[] json) {
                 return new EngineFormats().stateValues(json);
-            }
-
-            @Override
-            public Map<String, Value> priorValues(byte[] text) {
-                return engine.priorValues(text);
             }
 
             @Override

@@ -151,6 +151,11 @@ final class CdkExport {
                 notes.add(stack.path()
                         + " keeps the termination protection that it has in AWS; an apply cannot change it.");
             }
+            if (stack.template().toString().chars().anyMatch(c -> c > 127)) {
+                notes.add(
+                        stack.path()
+                                + " has characters outside ASCII, which CloudFormation returns as question marks. Every plan and drift check then shows an update of the stack; replace them to avoid that.");
+            }
             stack.dependencies().stream()
                     .filter(path ->
                             stacks.stream().noneMatch(other -> other.path().equals(path)))

@@ -57,9 +57,16 @@ final class UnsupportedFeatures {
         });
         JsonNode macro = template.has("Transform") ? template.get("Transform") : template.findPath("Fn::Transform");
         if (!macro.isMissingNode()) {
-            found.add(
-                    stack.path() + ": the macro " + macro
-                            + " is not supported, because a review cannot see its result. Remove it, or leave the stack out with --stack.");
+            List<String> constructs = template.path("Resources").properties().stream()
+                    .filter(it -> needsMacro(it.getValue()))
+                    .map(it -> it.getValue().at("/Metadata/aws:cdk:path").asText(stack.path() + "/" + it.getKey()))
+                    .toList();
+            found.add(stack.path() + ": the macro " + macro
+                    + " is not supported, because a review cannot see its result. "
+                    + (constructs.isEmpty()
+                            ? "Remove it"
+                            : "It comes from " + String.join(", ", constructs) + ". Move that to another stack")
+                    + ", or leave the stack out with --stack.");
         }
         if (template.path("Resources").isEmpty()) {
             found.add(stack.path()
@@ -81,6 +88,12 @@ final class UnsupportedFeatures {
                             + ": the template exceeds CloudFormation's limit of 1 MB. Set suppressTemplateIndentation, or split the stack.");
         }
         return found;
+    }
+
+    private static boolean needsMacro(JsonNode resource) {
+        return resource.path("Type").asText().startsWith("AWS::Serverless::")
+                || resource.path("Properties").has("HostedRotationLambda")
+                || resource.findValue("Fn::Transform") != null;
     }
 
     private static Optional<String> ofResource(JsonNode resource) {

@@ -12,8 +12,6 @@ import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.check.Checks;
-import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.StateFacts;
 import dev.holdpoint.review.catalog.CatalogFiles;
@@ -23,6 +21,7 @@ import dev.holdpoint.review.derive.Disposal;
 import dev.holdpoint.review.derive.EffectivePolicies;
 import dev.holdpoint.review.derive.MinimumQuorum;
 import dev.holdpoint.review.derive.Quorums;
+import dev.holdpoint.review.derive.VerdictFacts;
 import dev.holdpoint.review.engine.StateJson;
 import dev.holdpoint.review.text.Redactor;
 import dev.holdpoint.review.text.ReviewModel;
@@ -152,18 +151,22 @@ public final class PlanOptions {
         if (closed.isPresent()) {
             terms = terms.closed(Calendars.words(closed.get()));
         }
-        CheckInput seen = CheckInput.of(
-                proposed.isPresent() ? TemplateComparison.plan(Path.of(plan), proposed.get()) : readPlan(), terms);
-        if (state != null) {
-            seen = seen.on(readState(), Optional.empty());
-        }
-        seen = origin.add(seen, stackFile.map(SpecFile::spec));
+        Plan read = proposed.isPresent() ? TemplateComparison.plan(Path.of(plan), proposed.get()) : readPlan();
+        StateFacts registered = state == null ? new StateFacts.Unproven() : readState();
+        PlanOrigin.Given given = origin.read(read, stackFile.map(SpecFile::spec));
         Optional<SpecFile<ChangeSpec>> changed = change == null ? Optional.empty() : Optional.of(changeFile());
-        seen = seen.declaring(changed.map(file -> EffectivePolicies.intent(Optional.ofNullable(file.spec().intent))
-                .replacing(ReplaceAddresses.of(file.spec().replace))));
-        seen = seen.ruled(new CelRules().judge(counting, seen));
-        Redactor redactor = Redactor.of(seen);
-        Verdict verdict = redactor.verdict(Checks.judge(seen));
+        Optional<ChangeSpec> request = changed.map(SpecFile::spec);
+        VerdictFacts.Judged judged = new VerdictFacts(
+                        read,
+                        given.file(),
+                        registered,
+                        given.sources(),
+                        request.map(it -> EffectivePolicies.intent(Optional.ofNullable(it.intent))
+                                .replacing(ReplaceAddresses.of(it.replace))),
+                        given.background(request))
+                .judge(terms, counting, new CelRules());
+        Redactor redactor = Redactor.of(judged.shown());
+        Verdict verdict = redactor.verdict(judged.raw());
         Quorum quorum = voters.effective(Quorums.of(verdict.tier(), counting));
         List<String> remarks = new ArrayList<>(voters.remarks(new Electorate.Question(
                 stackFile.map(SpecFile::name),
@@ -174,9 +177,9 @@ public final class PlanOptions {
                         .filter(file -> file.spec().forgeReviews == ForgeReviews.Count)
                         .isPresent())));
         new AutoApprovalRemarks(policyFiles, stackFile.map(SpecFile::spec), now)
-                .of(seen, verdict).stream().map(redactor::ownSentence).forEach(remarks::add);
+                .of(judged.seen(), verdict).stream().map(redactor::ownSentence).forEach(remarks::add);
         ReviewModel model = new ReviewModel(
-                seen,
+                judged.shown(),
                 verdict,
                 quorum,
                 Optional.empty(),

@@ -1,16 +1,27 @@
 package dev.holdpoint.cli.check;
 
+import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.check.PlanOptions.BadInput;
+import dev.holdpoint.core.change.PlanScope;
+import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.RepoPath;
+import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanOutline;
+import dev.holdpoint.core.scan.EditedBlocks;
+import dev.holdpoint.core.scan.StackSource;
 import dev.holdpoint.core.verdict.input.ChangeBackground;
-import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.EarlierOrders;
+import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.review.derive.Formats;
+import dev.holdpoint.review.derive.VerdictFacts;
 import dev.holdpoint.review.engine.EngineFormats;
 import dev.holdpoint.review.scan.StaticScan;
 import java.io.IOException;
@@ -19,6 +30,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,17 +61,39 @@ final class PlanOrigin {
     @Mixin
     private ModuleFolders modules;
 
-    /** Adds what is given to a case. */
-    CheckInput add(CheckInput seen, Optional<StackSpec> given) throws BadInput {
+    /** The facts in the given files. */
+    record Given(Optional<PlanContents> file, Optional<VerdictFacts.Sources> sources) {
+        /** A local check has no ledger, and so no lifts and no earlier orders. */
+        ChangeBackground background(Optional<ChangeSpec> change) {
+            Set<String> replaced = change.stream()
+                    .flatMap(it -> ReplaceAddresses.of(it.replace).stream())
+                    .map(Address::configured)
+                    .collect(Collectors.toSet());
+            return new ChangeBackground(
+                    Optional.empty(),
+                    Requested.PROPOSAL,
+                    change.map(PlanScopes::of).orElse(PlanScope.WHOLE),
+                    change.map(it -> it.source != null
+                                    && !(ChangeOrigin.ofSource(it.source) instanceof ChangeOrigin.Base))
+                            .orElse(true),
+                    () -> sources.flatMap(it -> it.baseTree()
+                                    .map(before -> StaticScan.edited(before, it.tree(), it.stack(), replaced)))
+                            .orElse(EditedBlocks.NONE),
+                    Set.of(),
+                    EarlierOrders.UNKNOWN);
+        }
+    }
+
+    Given read(Plan plan, Optional<StackSpec> given) throws BadInput {
         if (base != null && head == null) {
             throw new BadInput("--base is compared with --head, which is missing");
         }
         StackSpec stack = given.orElseGet(StackSpec::new);
         Optional<Tree> after = head == null ? Optional.empty() : Optional.of(tree(head, stack));
-        CheckInput now = seen;
+        Optional<PlanContents> file = Optional.empty();
         if (planFile != null) {
             PlanContents contents = contents(stack);
-            Optional<String> other = contents.outline().contradictedBy(PlanOutline.of(seen.plan()));
+            Optional<String> other = contents.outline().contradictedBy(PlanOutline.of(plan));
             if (other.isPresent()) {
                 throw new BadInput("the JSON was not rendered from " + planFile + ": " + other.get()
                         + "; render it again: terraform show -json " + planFile);
@@ -68,24 +102,27 @@ final class PlanOrigin {
                     stack,
                     contents.configuration().modules().values().stream()
                             .flatMap(module -> module.files().keySet().stream()));
-            now = now.from(
-                    contents, after.map(tree -> StaticScan.source(tree, stack).ofElsewhere()));
+            file = Optional.of(contents);
         } else if (after.isPresent()) {
             engine(stack, after.get().files().keySet().stream().map(RepoPath::text));
-            now = now.written(StaticScan.source(after.get(), stack));
         }
-        if (after.isPresent()) {
-            now = now.scanned(
-                    given.isPresent()
-                            ? StaticScan.of(after.get(), stack).toJudge()
-                            : StaticScan.unseenPrograms(after.get(), stack));
+        if (after.isEmpty()) {
+            return new Given(file, Optional.empty());
         }
-        if (base == null) {
-            return now;
-        }
-        Tree before = tree(base, stack);
-        return now.after(StaticScan.quiet(before, after.orElseThrow(), stack))
-                .with(ChangeBackground.offline(() -> StaticScan.edited(before, after.orElseThrow(), stack, Set.of())));
+        Tree tree = after.get();
+        Optional<Tree> before = base == null ? Optional.empty() : Optional.of(tree(base, stack));
+        StackSource source = StaticScan.source(tree, stack);
+        return new Given(
+                file,
+                Optional.of(new VerdictFacts.Sources(
+                        stack,
+                        tree,
+                        before,
+                        file.isPresent() ? source.ofElsewhere() : source,
+                        before.map(it -> StaticScan.quiet(it, tree, stack)),
+                        given.isPresent()
+                                ? StaticScan.of(tree, stack).toJudge()
+                                : StaticScan.unseenPrograms(tree, stack))));
     }
 
     /** Terraform does not load these. */

@@ -31,7 +31,8 @@ record GuardFile(DocumentEditor editor) {
         return unexpired(now)
                 .filter(lift -> wanted.address.equals(lift.address)
                         && Objects.equals(wanted.resource, lift.resource)
-                        && Objects.equals(wanted.effects, lift.effects))
+                        && Objects.equals(wanted.effects, lift.effects)
+                        && Objects.equals(wanted.attributes, lift.attributes))
                 .findFirst();
     }
 

@@ -123,6 +123,9 @@ public final class GuardLiftCommand implements Callable<Integer> {
     private LiftOptions options = new LiftOptions();
 
     @Mixin
+    private MaskedAddresses masked = new MaskedAddresses();
+
+    @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
     @Mixin
@@ -180,6 +183,7 @@ public final class GuardLiftCommand implements Callable<Integer> {
 
     private int forChange(SettingsRoute route, RefusedChange refused) {
         LiftsFile needs = refused.needs();
+        masked.complete(needs.lifts(), question -> user.ask(spec, question));
         List<WantedLifts> wanted = WantedLifts.of(route, needs.stack(), needs.lifts());
         say("On the stack " + needs.stack() + ", " + refused.name() + " needs these lifts:");
         wanted.stream().flatMap(WantedLifts::lines).distinct().forEach(this::say);

@@ -39,7 +39,8 @@ record WantedLifts(AppliedGuard guard, List<LiftStatus> lifts) {
         return lifts.stream()
                 .map(lift -> "  " + lift.address + ": "
                         + lift.effects.stream().map(WantedLifts::words).collect(Collectors.joining(", and "))
-                        + ". It is " + lift.resource);
+                        + (lift.attributes == null ? "" : " (" + String.join("; ", lift.attributes) + ")") + ". It is "
+                        + lift.resource);
     }
 
     private static String words(LiftEffectName effect) {

@@ -1,12 +1,15 @@
 package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.verdict.input.BaseDifference;
 import dev.holdpoint.core.verdict.input.EarlierOrders;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,6 +77,24 @@ public record OrderHistory(History history, String stack, String uid, Instant pl
                                 .effects()
                                 .map(effects -> new EarlierOrders.Unfinished(it.change(), continued.test(it), effects))
                                 .stream())
-                        .toList());
+                        .toList(),
+                BaseDifference.NONE,
+                recent(orders));
+    }
+
+    /** A checkpoint may drop older orders, and every role must read the same ones. */
+    private List<EarlierOrders.Recent> recent(List<PlanApproved> orders) {
+        Set<PlanApproved.Place> kept =
+                since(planned.minus(LONGEST_LIFT)).map(PlanApproved::place).collect(Collectors.toSet());
+        List<EarlierOrders.Recent> recent = new ArrayList<>();
+        for (PlanApproved order : orders.reversed()) {
+            if (!kept.contains(order.place())
+                    || order.place().order() != orders.getLast().place().order() - recent.size()
+                    || !(order.template().state() instanceof ApprovalStatement.State.At at)) {
+                break;
+            }
+            recent.add(new EarlierOrders.Recent(at.serial(), order.effects().orElseThrow()));
+        }
+        return recent;
     }
 }

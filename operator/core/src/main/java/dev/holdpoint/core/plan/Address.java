@@ -84,6 +84,12 @@ public final class Address {
         return steps;
     }
 
+    /** The steps of a managed resource's module, with their instance keys. */
+    public static List<String> moduleInstance(String address) {
+        List<String> steps = steps(address);
+        return steps.subList(0, Math.max(0, steps.size() - 2));
+    }
+
     /** The type of the managed thing at an address; empty where the address has none. */
     public static String type(String address) {
         return ownType(stack(address)

@@ -37,7 +37,8 @@ public record Plan(
         List<FailedCheck> failed,
         Map<String, Map<String, Set<String>>> configured,
         Map<String, Value> variables,
-        Words words) {
+        Words words,
+        Surroundings surroundings) {
     /** In {@code configured}: the argument by which each thing has a provider, written or not. */
     public static final String PROVIDER = "provider";
 
@@ -54,6 +55,59 @@ public record Plan(
         failed = List.copyOf(failed);
         configured = Frozen.map(configured);
         variables = Frozen.map(variables);
+    }
+
+    /** A plan that says nothing about its surroundings. */
+    public Plan(
+            Engine engine,
+            Health health,
+            List<PlannedAction> actions,
+            List<PlannedAction> drift,
+            List<OutputChange> outputs,
+            Set<String> prior,
+            List<Program> programs,
+            List<FailedCheck> failed,
+            Map<String, Map<String, Set<String>>> configured,
+            Map<String, Value> variables,
+            Words words) {
+        this(
+                engine,
+                health,
+                actions,
+                drift,
+                outputs,
+                prior,
+                programs,
+                failed,
+                configured,
+                variables,
+                words,
+                new Surroundings(Map.of(), Map.of()));
+    }
+
+    /**
+     * The facts that relate an action to resources which the plan does not change.
+     *
+     * @param priorValues of resources and data sources, by their address after moves. Each access parses a value again
+     * @param providers the expressions of each provider configuration, by its key
+     */
+    public record Surroundings(Map<String, Value> priorValues, Map<String, Value> providers) {}
+
+    /** The same plan with other changes. */
+    public Plan with(List<PlannedAction> planned, List<PlannedAction> drifted, List<OutputChange> changed) {
+        return new Plan(
+                engine,
+                health,
+                planned,
+                drifted,
+                changed,
+                prior,
+                programs,
+                failed,
+                configured,
+                variables,
+                words,
+                surroundings);
     }
 
     /**

@@ -14,6 +14,8 @@ final class FileReads implements ScanRule {
     private static final Map<String, Set<String>> PATHS = Map.ofEntries(
             Map.entry("data local_file", Set.of("filename")),
             Map.entry("data local_sensitive_file", Set.of("filename")),
+            Map.entry("data sops_file", Set.of("source_file")),
+            Map.entry("ephemeral sops_file", Set.of("source_file")),
             Map.entry("resource local_file", Set.of("source")),
             Map.entry("resource local_sensitive_file", Set.of("source")),
             Map.entry("data archive_file", Set.of("source_file", "source_dir")),

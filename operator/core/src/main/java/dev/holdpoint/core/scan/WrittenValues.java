@@ -191,12 +191,36 @@ final class WrittenValues {
                 name.equals("workspace")
                         ? Optional.of(new Written(tree.variables().workspace(), true))
                         : Optional.empty();
-            default -> Optional.empty();
+            default -> argument(names, in);
         };
         return found.map(value -> names.getFirst().equals("data")
                         ? new Written(String.join(".", names) + value.text(), false)
                         : value)
                 .orElseGet(() -> new Written(String.join(".", names), false));
+    }
+
+    /** An attribute of a resource changes with the argument that sets it. */
+    private Optional<Written> argument(List<String> names, ModuleCall in) {
+        List<String> below = names.stream()
+                .skip(2)
+                .map(it -> names.getFirst().equals("terraform_data") && it.equals("output") ? "input" : it)
+                .limit(2)
+                .toList();
+        return in.body().blocks("resource").stream()
+                .filter(block -> block.labels().equals(names.subList(0, 2)))
+                .flatMap(block -> below.stream()
+                        .skip(
+                                block.body()
+                                                .attribute("count")
+                                                .or(() -> block.body().attribute("for_each"))
+                                                .isPresent()
+                                        ? 1
+                                        : 0)
+                        .limit(1)
+                        .flatMap(name -> block.body().attribute(name).stream()))
+                .findFirst()
+                .map(it -> new Written(
+                        String.join(".", names) + "=" + of(it.value(), in).text(), false));
     }
 
     /** A member that nobody wrote comes from its type. */

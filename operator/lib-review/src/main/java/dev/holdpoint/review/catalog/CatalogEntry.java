@@ -2,17 +2,22 @@ package dev.holdpoint.review.catalog;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.holdpoint.core.verdict.catalog.ExpiryRule;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** What the catalog says of one type, while it is read. */
 final class CatalogEntry {
@@ -28,6 +33,7 @@ final class CatalogEntry {
     private final Map<String, Set<String>> privileges = new LinkedHashMap<>();
     private final Map<String, Set<String>> acts = new LinkedHashMap<>();
     private final List<Traits.Ingress> ingresses = new ArrayList<>();
+    private final List<ExpiryRule> expires = new ArrayList<>();
     private final List<String> policies = new ArrayList<>();
     private final List<String> holders = new ArrayList<>();
     private final List<String> serves = new ArrayList<>();
@@ -44,7 +50,7 @@ final class CatalogEntry {
     /** One field, at whose value the parser stands. */
     void read(String name) throws IOException {
         switch (name) {
-            case "holds", "replace", "restore", "credential", "beyond", "overwrites" ->
+            case "holds", "replace", "restore", "credential", "beyond", "overwrites", "configures" ->
                 words.put(name, CatalogFiles.word(parser, place));
             case "protections" -> sides(path -> {});
             case "backups" -> sides(backups::add);
@@ -60,6 +66,12 @@ final class CatalogEntry {
                     ingresses.add(CatalogFiles.ingress(parser, place));
                 }
             }
+            case "expires" -> {
+                demand(parser.currentToken() == JsonToken.START_ARRAY, "expires is a list");
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    expires.add(expiry());
+                }
+            }
             case "policies" -> policies.addAll(CatalogFiles.words(parser, place));
             case "holders" -> holders.addAll(CatalogFiles.words(parser, place));
             case "serves" -> serves.addAll(CatalogFiles.words(parser, place));
@@ -69,6 +81,35 @@ final class CatalogEntry {
             case "where" -> CatalogFiles.each(parser, place, path -> where.put(path, told()));
             default -> throw new IllegalArgumentException(place + ": there is no field " + name);
         }
+    }
+
+    private ExpiryRule expiry() throws IOException {
+        Map<String, List<String>> lists = new HashMap<>();
+        Map<String, Map<String, Set<String>>> conditions = Map.of("when", new TreeMap<>(), "archived", new TreeMap<>());
+        CatalogFiles.each(parser, place, name -> {
+            switch (name) {
+                case "in", "after", "versions", "least", "prefix", "only", "zero" ->
+                    lists.put(name, CatalogFiles.words(parser, place));
+                case "when", "archived" ->
+                    CatalogFiles.each(
+                            parser,
+                            place,
+                            path -> conditions.get(name).put(path, Set.copyOf(CatalogFiles.words(parser, place))));
+                default -> throw new IllegalArgumentException(place + ": an expiry rule has no field " + name);
+            }
+        });
+        demand(lists.containsKey("in") || lists.containsKey("after"), "an expiry rule needs in or after");
+        Function<String, List<String>> field = name -> lists.getOrDefault(name, List.of());
+        return new ExpiryRule(
+                String.join("", field.apply("in")),
+                conditions.get("when"),
+                field.apply("after"),
+                field.apply("versions"),
+                conditions.get("archived"),
+                field.apply("least"),
+                field.apply("prefix"),
+                field.apply("only"),
+                field.apply("zero").contains("true"));
     }
 
     private void sides(CatalogFiles.Field each) throws IOException {
@@ -130,7 +171,9 @@ final class CatalogEntry {
                 serves,
                 Set.copyOf(filled),
                 CatalogFiles.flag(words, "beyond", place),
-                CatalogFiles.flag(words, "overwrites", place));
+                CatalogFiles.flag(words, "overwrites", place),
+                List.copyOf(expires),
+                Optional.ofNullable(words.get("configures")));
     }
 
     private void demand(boolean holds, String otherwise) {

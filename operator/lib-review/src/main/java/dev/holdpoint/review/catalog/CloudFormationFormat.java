@@ -17,12 +17,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Reads templates, and the built-in facts about CloudFormation's types. The facts are loaded when the first template needs them. */
 final class CloudFormationFormat implements TemplateFormat {
     /** Name without underscores → catalog type. Most types differ from CloudFormation's in punctuation only. */
     private final Map<String, String> catalogTypes = new HashMap<>();
 
+    private final Map<String, String> flatNames = new HashMap<>();
     private final Set<String> catalog;
     private final Map<String, Map<String, List<String>>> facts = new HashMap<>();
 
@@ -36,12 +38,27 @@ final class CloudFormationFormat implements TemplateFormat {
     }
 
     @Override
-    public synchronized Optional<TemplateType> type(String name) {
+    public synchronized Optional<TemplateType> generated(String type) {
+        if (!type.startsWith("awscc_")) {
+            return Optional.empty();
+        }
+        loadOnce();
+        return Optional.ofNullable(flatNames.get(type.replace("awscc_", "aws").replace("_", "")))
+                .flatMap(this::type);
+    }
+
+    private void loadOnce() {
         if (facts.isEmpty()) {
             catalog.stream().sorted().forEach(type -> catalogTypes.put(type.replace("_", ""), type));
             load("schemas.txt");
             load("overrides.txt");
+            facts.keySet().forEach(name -> flatNames.put(name.replace("::", "").toLowerCase(Locale.ROOT), name));
         }
+    }
+
+    @Override
+    public synchronized Optional<TemplateType> type(String name) {
+        loadOnce();
         return Optional.ofNullable(facts.get(name)).map(entry -> {
             Function<String, List<String>> field = key -> entry.getOrDefault(key, List.of());
             return new TemplateType(
@@ -53,7 +70,10 @@ final class CloudFormationFormat implements TemplateFormat {
                             .filter(path -> !field.apply("in-place").contains(path))
                             .toList(),
                     field.apply("routine"),
-                    field.apply("first").contains("delete"));
+                    field.apply("first").contains("delete"),
+                    field.apply("watch").stream()
+                            .map(pair -> pair.split(":", 2))
+                            .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])));
         });
     }
 

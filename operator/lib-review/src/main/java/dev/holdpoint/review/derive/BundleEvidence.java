@@ -107,7 +107,8 @@ final class BundleEvidence {
                         plan.failed(),
                         plan.configured(),
                         plan.variables(),
-                        new Plan.Words(all, plan.words().literals()));
+                        new Plan.Words(all, plan.words().literals()),
+                        plan.surroundings());
     }
 
     /** The source with the secret variables' values, which the plan file must then contain. */

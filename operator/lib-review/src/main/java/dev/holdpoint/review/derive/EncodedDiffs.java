@@ -51,8 +51,7 @@ public final class EncodedDiffs {
     private EncodedDiffs() {}
 
     /** @return by action, the attribute that may be shown in part; nothing unless the stack opts in */
-    static Map<PlannedAction, Map<String, EncodedDocument.Sides>> of(
-            Evidence evidence, Plan plan, Formats formats, Catalog catalog) {
+    static Map<PlannedAction, Map<String, EncodedDocument.Sides>> of(Evidence evidence, Plan plan, Catalog catalog) {
         StackSpec stack = evidence.settings().stack().getSpec();
         List<PlannedAction> candidates = plan.effective().stream()
                 .filter(EncodedDiffs::changesMaskedDocument)
@@ -65,7 +64,7 @@ public final class EncodedDiffs {
                 .filter(secret -> NestedJson.parse(secret).isEmpty())
                 .collect(Collectors.toSet());
         Redactor redactor = Redactor.of(catalog, Plan.nothing(), secrets, Set.of());
-        Map<String, Value> prior = new HashMap<>(formats.priorValues(evidence.planJson()));
+        Map<String, Value> prior = new HashMap<>(plan.surroundings().priorValues());
         Map<String, Value> planned = new HashMap<>(prior);
         for (PlannedAction action : plan.actions()) {
             if (!action.after().isEmpty()) {

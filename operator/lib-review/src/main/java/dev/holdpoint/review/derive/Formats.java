@@ -5,17 +5,12 @@ import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.StateValues;
-import dev.holdpoint.core.plan.Value;
-import java.util.Map;
 import java.util.Optional;
 
 /** Parses the engines' formats. Parsing is pure, and bad input is returned as a value. */
 public interface Formats {
     /** {@code show -json}. */
     PlanReading plan(byte[] json);
-
-    /** By address, the marked values of the resources and data sources that a sound plan starts from. */
-    Map<String, Value> priorValues(byte[] planJson);
 
     /** A state, as {@code state pull} prints it. */
     StateReading state(byte[] json);

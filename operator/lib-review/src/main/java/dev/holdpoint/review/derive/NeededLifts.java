@@ -31,6 +31,10 @@ public final class NeededLifts {
                 .filter(name -> request.scope().effects().contains(Lift.kind(name)))
                 .toList();
         lift.resource = request.scope().resource();
+        lift.attributes = request.scope().attributes().isEmpty()
+                ? null
+                : request.scope().attributes().stream().sorted().toList();
+        lift.masked = request.masked() ? true : null;
         lift.needsBackup = request.needsBackup();
         lift.waits = request.waits();
         return lift;

@@ -214,38 +214,46 @@ public final class PlanDerivation implements Derivation {
                 case StateReading.Sound(var state) -> registered = new StateFacts.At(state, evidence.established());
             }
         }
-        CheckInput seen = CheckInput.of(plan, terms)
-                .with(evidence.background())
-                .on(registered, Optional.of(contents.madeOn()))
-                .from(contents, Optional.of(BundleEvidence.giving(evidence.source(), bundle.secrets(), plan)))
-                .declaring(
-                        Optional.of(EffectivePolicies.intent(evidence.change().intent())
-                                .replacing(evidence.change().replace())))
-                .scanned(evidence.scan());
-        if (evidence.quiet().isPresent()) {
-            seen = seen.after(evidence.quiet().get());
-        }
-        seen = seen.ruled(own.judge(evidence.settings().policySpecs(), seen));
-        return write(seen, Checks.judge(seen), evidence, bundle.masked(evidence.state()), place);
+        VerdictFacts facts = new VerdictFacts(
+                plan,
+                Optional.of(contents),
+                registered,
+                Optional.of(new VerdictFacts.Sources(
+                        stack,
+                        evidence.tree(),
+                        evidence.baseTree(),
+                        BundleEvidence.giving(evidence.source(), bundle.secrets(), plan),
+                        evidence.quiet(),
+                        evidence.scan())),
+                Optional.of(EffectivePolicies.intent(evidence.change().intent())
+                        .replacing(evidence.change().replace())),
+                evidence.background());
+        return write(
+                facts.judge(terms, evidence.settings().policySpecs(), own),
+                evidence,
+                bundle.masked(evidence.state()),
+                place);
     }
 
     /** The same dossier over an empty plan: the finding says that there is none to show. */
     private Derived withoutPlan(
             Evidence evidence, Set<String> secrets, EffectivePolicy terms, Function<CheckInput, Verdict> judge) {
-        CheckInput seen = CheckInput.of(BundleEvidence.masking(Plan.nothing(), secrets), terms)
-                .scanned(evidence.scan());
-        // The requester's words are shown all the same, and may hold what the state marks.
-        Optional<StateReading> state = evidence.state().map(formats::state);
-        if (state.isPresent() && state.get() instanceof StateReading.Sound(var known)) {
-            seen = seen.on(new StateFacts.At(known, evidence.established()), Optional.empty());
-        }
-        return write(seen, judge.apply(seen), evidence, secrets, "The plan could not be read. ");
+        StateFacts state = evidence.state().map(formats::state).orElse(null) instanceof StateReading.Sound(var known)
+                ? new StateFacts.At(known, evidence.established())
+                : new StateFacts.Unproven();
+        return write(
+                VerdictFacts.withoutPlan(terms, state, evidence.scan(), secrets, judge),
+                evidence,
+                secrets,
+                "The plan could not be read. ");
     }
 
-    private Derived write(CheckInput seen, Verdict raw, Evidence evidence, Set<String> given, String place) {
-        Plan masking = BundleEvidence.masking(seen.predicted(), SecretParts.ofGiven(given));
-        Redactor redactor = Redactor.of(seen, masking);
-        redactor.showInPart(EncodedDiffs.of(evidence, masking, formats, catalog));
+    private Derived write(VerdictFacts.Judged judged, Evidence evidence, Set<String> given, String place) {
+        CheckInput seen = judged.seen();
+        Verdict raw = judged.raw();
+        Plan masking = BundleEvidence.masking(judged.shown().predicted(), SecretParts.ofGiven(given));
+        Redactor redactor = Redactor.of(judged.shown(), masking);
+        redactor.showInPart(EncodedDiffs.of(evidence, masking, catalog));
         Verdict verdict = redactor.verdict(raw);
         Quorum quorum = evidence.settings().toApply(verdict.tier());
         ChangeFacts change = evidence.change();
@@ -263,14 +271,14 @@ public final class PlanDerivation implements Derivation {
         remarks.addAll(standing.remarks());
         Map<String, byte[]> attachments = new TreeMap<>();
         if (Boolean.TRUE.equals(evidence.settings().stack().getSpec().publishPlanJson)) {
-            switch (PublishedPlan.of(seen, redactor)) {
+            switch (PublishedPlan.of(judged.shown(), redactor)) {
                 case Parsed.Ok<byte[]>(var file) -> attachments.put(PublishedPlan.FILE, file);
                 case Parsed.Bad<byte[]>(var why) ->
                     remarks.add("`" + PublishedPlan.FILE + "` is not published: " + why);
             }
         }
         ReviewModel model = new ReviewModel(
-                seen,
+                judged.shown(),
                 verdict,
                 standing.covering().isPresent() ? Quorum.nobody() : quorum,
                 standing.covering(),
@@ -310,7 +318,7 @@ public final class PlanDerivation implements Derivation {
                 RecoveryNeeds.of(seen).redacted(redactor::address, redactor::identifier),
                 OrderSummary.of(seen, raw),
                 LiftRequests.of(seen, raw, name -> redactor.identifier(name).equals(name)).stream()
-                        .filter(lift -> redactor.address(lift.address()).equals(lift.address()))
+                        .map(lift -> lift.at(redactor.address(lift.address())))
                         .toList(),
                 attachments);
     }

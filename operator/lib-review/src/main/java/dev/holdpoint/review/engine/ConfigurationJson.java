@@ -34,6 +34,7 @@ final class ConfigurationJson {
 
     private final List<Program> programs = new ArrayList<>();
     private final Map<String, Map<String, Set<String>>> configured = new HashMap<>();
+    private final Map<String, Value> providers = new HashMap<>();
 
     /** @param secrets where sensitive strings are noted */
     ConfigurationJson(Set<String> secrets) {
@@ -54,6 +55,10 @@ final class ConfigurationJson {
         return literals;
     }
 
+    Map<String, Value> providers() {
+        return providers;
+    }
+
     List<Program> programs() {
         return programs;
     }
@@ -71,7 +76,11 @@ final class ConfigurationJson {
                     module(json, "");
                 }
                 case "provider_config" ->
-                    JsonSource.fields(json, provider -> credentials(JsonSource.value(json), false));
+                    JsonSource.fields(json, key -> {
+                        Value provider = JsonSource.value(json);
+                        credentials(provider, false);
+                        providers.put(key, provider.at("expressions").getFirst());
+                    });
                 default -> json.skipChildren();
             }
         });

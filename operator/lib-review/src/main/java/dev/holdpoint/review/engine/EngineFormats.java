@@ -6,11 +6,9 @@ import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.StateValues;
-import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.ports.StateHead;
 import dev.holdpoint.review.derive.Formats;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 
@@ -24,11 +22,6 @@ public final class EngineFormats implements Formats {
     @Override
     public PlanReading plan(byte[] json) {
         return PlanJson.read(json);
-    }
-
-    @Override
-    public Map<String, Value> priorValues(byte[] planJson) {
-        return PriorStateJson.valuesOf(planJson);
     }
 
     @Override

@@ -75,4 +75,9 @@ final class Lazy {
         }
         return value;
     }
+
+    /** A copy that keeps only the bytes, which are much smaller than a parsed value. */
+    Lazy unparsed() {
+        return json.length == 0 ? this : new Lazy(json, marks, null);
+    }
 }

@@ -86,7 +86,8 @@ public final class PlanJson {
                 failed,
                 configuration.configured(),
                 variables.values(),
-                new Plan.Words(secrets, configuration.literals()));
+                new Plan.Words(secrets, configuration.literals()),
+                new Plan.Surroundings(prior.priorValues(), configuration.providers()));
     }
 
     private void document(JsonParser json) throws IOException {

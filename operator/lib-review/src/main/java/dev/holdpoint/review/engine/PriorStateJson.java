@@ -5,38 +5,23 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.Value;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
-/** Parses {@code prior_state}: the managed resources and their sensitive strings. Other values are kept only on request. */
+/** Parses {@code prior_state}: the managed resources and their sensitive strings. Other values are parsed on demand. */
 final class PriorStateJson {
     private final Set<String> managed = new LinkedHashSet<>();
     private final Set<String> secrets;
-    private Optional<Map<String, Value>> kept = Optional.empty();
+    private final LazyValues kept = new LazyValues();
 
     /** @param secrets where sensitive strings are noted */
     PriorStateJson(Set<String> secrets) {
         this.secrets = secrets;
     }
 
-    /** The marked values in a plan's prior state, by address; none if it cannot be read. */
-    static Map<String, Value> valuesOf(byte[] plan) {
-        PriorStateJson reader = new PriorStateJson(new HashSet<>());
-        reader.kept = Optional.of(new HashMap<>());
-        Optional<JsonSource.Trouble> trouble = JsonSource.read(
-                plan,
-                json -> JsonSource.fields(json, name -> {
-                    if (name.equals("prior_state")) {
-                        reader.read(json);
-                    } else {
-                        json.skipChildren();
-                    }
-                }));
-        return trouble.isPresent() ? Map.of() : reader.kept.get();
+    Map<String, Value> priorValues() {
+        return kept;
     }
 
     Set<String> managed() {
@@ -98,8 +83,8 @@ final class PriorStateJson {
             managed.add(found[0]);
         }
         values[0].tell(values[1], secrets);
-        if (kept.isPresent() && found[2].isEmpty()) {
-            kept.get().put(found[0], Marks.lay(values[0].value(), Value.nothing(), values[1].value()));
+        if (found[2].isEmpty()) {
+            kept.add(found[0], values[0], values[1]);
         }
     }
 }

@@ -5,11 +5,14 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.PublicValues;
+import dev.holdpoint.core.scan.SecretFlow;
 import dev.holdpoint.core.scan.SecretVariables;
+import dev.holdpoint.core.scan.Sensitivity;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Parses configuration and variable files, in native or JSON syntax, for callers that describe it and judge nothing. */
 public final class ConfigurationParser {
@@ -28,6 +31,11 @@ public final class ConfigurationParser {
     /** See {@link PublicValues#of}. */
     public static Optional<PublicValues> publicValues(Tree tree, StackSpec stack, PublicValues.Outside outside) {
         return PublicValues.of(tree, StaticScan.loading(stack), outside);
+    }
+
+    /** See {@link SecretFlow}. */
+    public static SecretFlow secretFlow(Tree tree, StackSpec stack, Function<String, Sensitivity> marks) {
+        return new SecretFlow(tree, StaticScan.loading(stack), marks);
     }
 
     /** The file's body; empty if it has a syntax error. The name selects the syntax. */

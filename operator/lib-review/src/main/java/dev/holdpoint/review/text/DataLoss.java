@@ -5,6 +5,7 @@ import dev.holdpoint.core.approval.DataConfirmation;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.core.verdict.check.OrderSummary;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,13 @@ public final class DataLoss {
         Stream<String> overwritten = model.verdict().findings().stream()
                 .filter(finding -> finding.rule().equals("data-overwritten"))
                 .map(Finding::address);
-        return DataConfirmation.of(Stream.concat(destroyed, overwritten).toList());
+        return DataConfirmation.of(Stream.of(
+                        destroyed,
+                        overwritten,
+                        OrderSummary.emptied(model.seen()).map(model.redactor()::address))
+                .flatMap(it -> it)
+                .distinct()
+                .toList());
     }
 
     /** A paragraph that lists the addresses, with a line end; empty if there are none. */

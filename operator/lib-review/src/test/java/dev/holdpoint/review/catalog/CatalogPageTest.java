@@ -76,6 +76,9 @@ class CatalogPageTest {
             all.add("is a credential");
         }
         facts.traits().acts().keySet().forEach(path -> all.add("`" + path + "` acts later"));
+        facts.traits().expires().stream()
+                .flatMap(rule -> rule.attributes().stream())
+                .forEach(path -> all.add("`" + path + "` expires data"));
         facts.traits().settings().forEach(path -> all.add("`" + path + "` stands over defaults"));
         if (facts.traits().overwrites()) {
             all.add("writes over what has its name");

@@ -46,6 +46,7 @@ class GuideTest {
                         schema.at("/entry/properties"),
                         schema.at("/sides/additionalProperties/properties"),
                         schema.at("/warned/additionalProperties/properties"),
+                        schema.at("/expiry/properties"),
                         schema.at("/door/properties"))
                 .flatMap(properties -> properties.properties().stream())
                 .map(Map.Entry::getKey)

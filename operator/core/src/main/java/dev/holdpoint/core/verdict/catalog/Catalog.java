@@ -110,7 +110,17 @@ public final class Catalog {
                         .filter(family -> Glob.matches(family, type))
                         .findFirst()
                         .map(known)
-                        .orElseGet(() -> TypeFacts.unknown(type));
+                        .orElseGet(() -> unlisted(type));
+    }
+
+    /** A table stores data under its generated type too, although the catalog does not know those attributes. */
+    private TypeFacts unlisted(String type) {
+        return cloudFormation
+                .generated(type)
+                .map(it -> it.holds().orElseGet(() -> plain(it.catalogType()).holds()))
+                .filter(Holds::stateful)
+                .map(holds -> TypeFacts.unknown(type).tightened(holds, List.of(), false))
+                .orElseGet(() -> TypeFacts.unknown(type));
     }
 
     /** The same, where some of a type hold more than others and its attributes tell. Where it stood before a move, it has that type. */

@@ -26,4 +26,9 @@ public interface TemplateFormat {
 
     /** Looks up a name such as {@code AWS::SQS::Queue}. */
     Optional<TemplateType> type(String name);
+
+    /** Looks up a type of the {@code awscc} provider, which is generated from CloudFormation's. */
+    default Optional<TemplateType> generated(String type) {
+        return Optional.empty();
+    }
 }

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.catalog;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param mayReplace paths for which that depends on the values; {@code *} alone is every property
  * @param routine properties that neither grant access nor delete data
  * @param deletesFirst whether a replacement deletes the old resource before it creates the new one
+ * @param watched property path → the protection in the catalog, as {@code PATH} or {@code TYPE/PATH}
  */
 public record TemplateType(
         String catalogType,
@@ -21,7 +23,8 @@ public record TemplateType(
         List<String> replaces,
         List<String> mayReplace,
         List<String> routine,
-        boolean deletesFirst) {
+        boolean deletesFirst,
+        Map<String, String> watched) {
     public TemplateType {
         names = List.copyOf(names);
         replaces = List.copyOf(replaces);

@@ -4,6 +4,7 @@ import dev.holdpoint.core.text.Frozen;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
  * @param filled blocks that the provider fills in when nobody writes them
  * @param beyond whether it acts on more than itself and what it was made with, as a template does
  * @param overwrites whether making one writes over what has its name already
+ * @param expires its rules that delete data after some time
+ * @param configures the attribute that names the resource whose data it acts on
  */
 public record Traits(
         Map<String, Set<String>> exposures,
@@ -45,11 +48,28 @@ public record Traits(
         List<String> serves,
         Set<String> filled,
         boolean beyond,
-        boolean overwrites) {
+        boolean overwrites,
+        List<ExpiryRule> expires,
+        Optional<String> configures) {
     /** Nobody and nothing. */
     public static final Traits NONE = new Traits(
-            Map.of(), List.of(), Map.of(), List.of(), false, Set.of(), Set.of(), Set.of(), List.of(), Map.of(),
-            List.of(), List.of(), Set.of(), false, false);
+            Map.of(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            false,
+            Set.of(),
+            Set.of(),
+            Set.of(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            Set.of(),
+            false,
+            false,
+            List.of(),
+            Optional.empty());
 
     /** In lists of values: where the attribute is not set. */
     public static final String ABSENT = "absent";

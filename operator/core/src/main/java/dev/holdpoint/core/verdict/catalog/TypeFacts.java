@@ -147,6 +147,16 @@ public record TypeFacts(
                 .collect(Collectors.toSet());
     }
 
+    /** Whether it stores data, keys or secrets, or is of an unknown type. */
+    public boolean mayStoreData() {
+        return !known || holds.stateful();
+    }
+
+    /** For a setting of another resource, the attribute that names that resource. */
+    public Optional<String> link() {
+        return traits.configures().or(() -> protects.map(Protector::by));
+    }
+
     /** Whether the catalog says what an attribute means, so that nobody has to guess. */
     public boolean names(String path) {
         return Stream.of(

@@ -12,6 +12,7 @@ import dev.holdpoint.core.verdict.catalog.Exposed;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.dataloss.AutomationDiff;
+import dev.holdpoint.core.verdict.dataloss.Harms;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.ReferenceTarget;
@@ -90,6 +91,12 @@ final class ActsLater implements Check {
         Value after = seen.chosen(one);
         Map<String, String> armed =
                 new LinkedHashMap<>(AutomationDiff.of(seen.terms().catalog(), effort, one.facts(), before(one), after));
+        if (armed.isEmpty() && one.member().isEmpty()) {
+            new Harms(seen, one)
+                    .expiry()
+                    .forEach(it -> armed.putIfAbsent(
+                            it.attribute(), it.detail().isEmpty() ? "more expiry" : "expire " + it.detail()));
+        }
         Manifests.kind(one.action())
                 .map(CLAIMS::get)
                 .ifPresent(path -> armed.putAll(Exposed.of(Map.of(path, Set.of("?*")), before(one), after)));

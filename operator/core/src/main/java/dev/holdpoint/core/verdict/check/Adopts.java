@@ -35,9 +35,9 @@ final class Adopts implements Check {
     static final Rule RULE = new Rule(
             "adopts",
             "an existing resource is imported; or a new one overwrites an object of the same name, the members of"
-                    + " a role, or a DNS record",
+                    + " a role, a bucket's setting, or a DNS record",
             "ask, normal, for an import that changes nothing; ask, high, for an import with an update or into a"
-                    + " disposable stack, and for overwritten role members or DNS records; refuse if the same plan replaces"
+                    + " disposable stack, and for overwritten role members, settings or DNS records; refuse if the same plan replaces"
                     + " the imported resource, weakens a protection or clears an attribute other than tags, if another"
                     + " stack's state has it, or if a disposable stack imports data, keys, secrets or an unknown type; note"
                     + " if an object only may be overwritten, but ask if a disposable stack writes into another stack's"
@@ -65,7 +65,7 @@ final class Adopts implements Check {
 
     @Override
     public List<Finding> judge(CheckInput seen) {
-        List<Finding> found = new ArrayList<>();
+        List<Finding> found = new ArrayList<>(SecondSettings.in(seen));
         seen.classified().stream()
                 .filter(one -> one.action().importing())
                 .forEach(one -> found.add(imported(seen, one)));
@@ -252,8 +252,6 @@ final class Adopts implements Check {
                         .saw("will be imported (" + one.what() + ")." + soon)
                         .requester(
                                 "Leave the import out: read the resource with a data source, or create a new one from a"
-                                        + " copy of its data.",
-                                "If it may be destroyed with this stack, ask the platform team to remove"
-                                        + " `spec.disposable` until the import is applied.");
+                                        + " copy of its data.");
     }
 }

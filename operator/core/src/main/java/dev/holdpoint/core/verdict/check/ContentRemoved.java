@@ -23,7 +23,7 @@ final class ContentRemoved implements Check {
     static final Rule RULE = new Rule(
             "content-removed",
             "an update removes keys, blocks or items, such as environment variables, rules, targets, policy"
-                    + " statements or parts of a template; or it disables the resource or scales it to zero",
+                    + " statements or parts of a template; or it disables the resource or scales it to zero; or it rebuilds a DynamoDB index",
             "ask, high",
             "The plan shows an update, but anything that relies on the removed parts stops working.");
 
@@ -38,6 +38,7 @@ final class ContentRemoved implements Check {
         for (ClassifiedChange one : seen.arriving()) {
             if (!one.lost()) {
                 stopped(one).ifPresent(found::add);
+                RebuiltIndexes.in(one).forEach(found::add);
                 losses(seen.terms().catalog(), one)
                         .forEach(
                                 (path, what) -> found.add(

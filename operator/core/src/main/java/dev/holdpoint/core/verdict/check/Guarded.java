@@ -4,20 +4,25 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingDraft;
+import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.core.verdict.dataloss.CloudTarget;
 import dev.holdpoint.core.verdict.dataloss.GuardMatches;
+import dev.holdpoint.core.verdict.dataloss.Harm;
 import dev.holdpoint.core.verdict.dataloss.LiftMatches;
-import dev.holdpoint.core.verdict.dataloss.LoweredProtection;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.input.Edition;
+import dev.holdpoint.core.verdict.input.GuardExemption;
 import dev.holdpoint.core.verdict.input.LiftScope;
 import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,8 +31,8 @@ final class Guarded implements Check {
     static final Rule RULE = new Rule(
             "guarded",
             "a resource under a DeletionGuard is destroyed, replaced, removed from the state, moved or imported,"
-                    + " or loses a protection, a column or a volume; or a CloudFormation update has unknown effects",
-            "refuse; ask, critical, if the guard was lifted for exactly this address before the change was opened. With `maintenance`, a move within one type and an import that changes nothing need no lift, if the same guards cover the resource afterwards and neither address has a lift",
+                    + " or loses a protection, a column or a volume; more of its data expires, or is overwritten; the refresh does not find it; or a CloudFormation update has unknown effects. A setting counts for the resource that it configures",
+            "refuse; ask, critical, if the guard was lifted for exactly this address before the change was opened, with a backup or the statement that none is needed if data is lost. With `maintenance`, a move within one type and an import that changes nothing need no lift, if the same guards cover the resource afterwards and neither address has a lift",
             "A signed guard protects this resource. Lifting a guard and destroying the resource are always"
                     + " separate steps.");
 
@@ -39,28 +44,73 @@ final class Guarded implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
+        for (Guarding guarding : all(seen)) {
+            guarding.liens().stream()
+                    .sorted(GuardMatches.STRICTEST)
+                    .map(lien -> finding(seen, guarding.one(), lien))
+                    .min(Comparator.comparing(Finding::severity))
+                    .ifPresent(found::add);
+        }
         GuardMatches liens = new GuardMatches(seen);
-        for (ClassifiedChange one : seen.classified()) {
-            applying(seen, one, liens)
-                    .min(GuardMatches.STRICTEST)
-                    .ifPresent(lien -> found.add(finding(seen, one, harm(one).orElseThrow(), lien)));
-        }
         Set<String> reported = RealityLost.accepted(seen);
-        for (PlannedAction drifted : seen.plan().drift()) {
-            if (drifted.managed() && drifted.effect() == Effect.DELETE && !reported.contains(drifted.address())) {
-                liens.on(new ClassifiedChange(drifted, seen.terms().catalog().facts(drifted, drifted.address())))
+        missing(seen)
+                .filter(gone -> !isShed(seen, gone.action())
+                        && !reported.contains(gone.action().address()))
+                .forEach(gone -> liens.onMissing(gone)
                         .min(GuardMatches.STRICTEST)
-                        .ifPresent(lien -> found.add(lost(drifted, lien)));
-            }
-        }
+                        .ifPresent(lien -> found.add(lost(gone.action(), lien))));
         return found;
     }
 
-    /** The guards that the action needs a lift of, at its own address and at others of the same resource. */
-    static Stream<GuardMatches.Lien> applying(CheckInput seen, ClassifiedChange one, GuardMatches liens) {
+    /** An action or a missing resource, with the guards that it needs a lift of. */
+    record Guarding(ClassifiedChange one, List<GuardMatches.Lien> liens) {}
+
+    static List<Guarding> all(CheckInput seen) {
+        GuardMatches liens = new GuardMatches(seen);
         return Stream.concat(
-                harm(one).isEmpty() || isHarmless(seen, one, liens) ? Stream.empty() : liens.on(one),
-                harmToTheResource(one).stream().flatMap(harm -> liens.elsewhere(one)));
+                        seen.classified().stream()
+                                .map(one -> new Guarding(
+                                        one,
+                                        Stream.concat(
+                                                        liens.on(one).filter(any -> !isHarmless(seen, one, liens)),
+                                                        liens.elsewhere(one))
+                                                .toList())),
+                        missing(seen)
+                                .map(gone -> new Guarding(
+                                        gone,
+                                        liens.onMissing(gone)
+                                                .filter(any -> isShed(seen, gone.action()))
+                                                .toList())))
+                .filter(it -> !it.liens().isEmpty())
+                .toList();
+    }
+
+    private static Stream<ClassifiedChange> missing(CheckInput seen) {
+        return seen.plan().drift().stream()
+                .filter(it -> it.managed() && it.effect() == Effect.DELETE)
+                .map(it -> new ClassifiedChange(it, seen.terms().catalog().facts(it, it.address())));
+    }
+
+    /** Whether a missing resource may still exist, and leave its guard. {@link RealityLost} judges one that is created again. */
+    private static boolean isShed(CheckInput seen, PlannedAction gone) {
+        if (seen.onlyRefreshes()) {
+            return RealityLost.isGone(gone) && seen.background().editsFiles();
+        }
+        return RealityLost.isGone(gone)
+                && (RepairFindings.mayLookElsewhere(seen)
+                        || seen.classified().stream()
+                                .noneMatch(it -> it.action().effect() == Effect.CREATE
+                                        && it.action().address().equals(gone.address())));
+    }
+
+    /** Whether this rule asks for a backup. {@link StatefulDestroy} does so for the resources that it judges. */
+    static boolean needsBackup(CheckInput seen, GuardMatches.Lien lien) {
+        ClassifiedChange harmed = lien.lifts().one();
+        return lien.lifts().harms().stream()
+                        .anyMatch(it -> it.losesData()
+                                && !(it.kind() == LiftScope.Kind.DESTROY
+                                        && harmed.facts().holds().stateful()))
+                && seen.disposable(harmed).isEmpty();
     }
 
     private static boolean isHarmless(CheckInput seen, ClassifiedChange one, GuardMatches liens) {
@@ -76,35 +126,97 @@ final class Guarded implements Check {
                 && liens.staysGuarded(one);
     }
 
-    private static Finding finding(CheckInput seen, ClassifiedChange one, String harm, GuardMatches.Lien lien) {
-        String address = one.action().address();
-        boolean here = lien.address().equals(one.action().previousAddress().orElse(address));
-        String as = here
-                ? ""
-                : ", because it covers " + lien.address() + ": " + (lien.sure() ? "it is" : "it may be")
-                        + " the same resource";
-        String saw = "the plan would " + harm + "; the guard '" + lien.guard().name() + "' "
-                + (here ? "covers it" : "applies too" + as) + ".";
-        if (lien.lifted().isPresent()) {
-            return RULE.ask(Tier.CRITICAL)
-                    .at(one.action())
-                    .saw(saw + " People lifted it for " + lien.address() + " on "
-                            + LocalDate.ofInstant(lien.lifted().get().since(), ZoneOffset.UTC)
-                            + ", before this change was opened.")
-                    .approvers(
-                            "Check that this is still the resource that the lift was meant for, and that nothing else uses it.");
+    private static String saw(GuardMatches.Lien lien) {
+        Harm harm = lien.lifts().harms().getFirst();
+        String would = "The plan would " + harm.words()
+                + (harm.detail().isEmpty() || harm.backup() != Harm.Backup.REQUIRED
+                        ? ""
+                        : " (" + FindingPhrases.quoted(harm.detail()) + ")")
+                + "; the guard '"
+                + lien.guard().name() + "' ";
+        if (lien.target().orElse(null) instanceof CloudTarget.Linked linked) {
+            return (linked.name().isPresent()
+                            ? "Configures "
+                            : "`" + linked.link() + "` is known only after apply, so it may configure ")
+                    + lien.address() + ". " + would + "covers it.";
         }
+        return would
+                + (lien.target().isEmpty()
+                        ? "covers it."
+                        : "applies too, because it covers " + lien.address() + ": "
+                                + (lien.sure() ? "it is" : "it may be") + " the same resource.");
+    }
+
+    private static Finding lifted(CheckInput seen, ClassifiedChange one, GuardMatches.Lien lien) {
+        String saw = saw(lien) + " People lifted it for " + lien.address() + " on "
+                + LocalDate.ofInstant(lien.lifted().orElseThrow().since(), ZoneOffset.UTC)
+                + ", before this change was opened.";
+        FindingDraft ask = RULE.ask(Tier.CRITICAL).at(one.action());
+        String check =
+                "Check that this is still the resource that the lift was meant for, and that nothing else uses it.";
+        if (!needsBackup(seen, lien) || lien.exemptions().anyMatch(lift -> isInEarlierForm(seen, lien, lift))) {
+            return ask.saw(saw).approvers(check);
+        }
+        ClassifiedChange harmed = lien.lifts().one();
+        return KeptCopy.among(lien.exemptions(), seen, harmed)
+                .map(copy -> ask.saw(saw + " " + KeptCopy.sentence(copy)).approvers(check))
+                .or(() -> WithoutBackup.waived(
+                        seen,
+                        harmed,
+                        lien.exemptions().filter(any -> seen.terms().maintenance()),
+                        RULE,
+                        one.action(),
+                        saw(lien)))
+                .orElseGet(
+                        () -> refusal(
+                                seen,
+                                one,
+                                lien,
+                                saw(lien)
+                                        + " Its lift names no tested backup from the last three days that outlives this plan."));
+    }
+
+    /** Lifts that were signed before such harms needed a backup keep their meaning. */
+    private static boolean isInEarlierForm(CheckInput seen, GuardMatches.Lien lien, GuardExemption lift) {
+        return !(seen.terms().edition().includes(Edition.SECOND) && seen.terms().maintenance())
+                && lift.waiver().isEmpty()
+                && lift.scope().map(it -> it.attributes().isEmpty()).orElse(true)
+                && !requiresBackup(lien);
+    }
+
+    private static boolean requiresBackup(GuardMatches.Lien lien) {
+        return lien.lifts().harms().stream().anyMatch(it -> it.backup() == Harm.Backup.REQUIRED);
+    }
+
+    private static Finding finding(CheckInput seen, ClassifiedChange one, GuardMatches.Lien lien) {
+        if (lien.lifted().isPresent()) {
+            return lifted(seen, one, lien);
+        }
+        String saw = saw(lien);
         if (!lien.sure()) {
             return RULE.ask(Tier.CRITICAL)
                     .at(one.action())
                     .saw(saw + " Both have the same id; neither names an account or region.")
                     .approvers("Compare the two resources: if they are the same, reject this change.");
         }
+        return refusal(seen, one, lien, saw);
+    }
+
+    private static String firstStep(ClassifiedChange one, GuardMatches.Lien lien) {
+        if (lien.target().filter(it -> it.names().isEmpty()).isPresent()) {
+            return "If it is meant for a new resource, refer to that resource directly, or create it in an earlier change.";
+        }
+        return one.action().effect() == Effect.DELETE && lien.lifts().effects().contains(LiftScope.Kind.FORGET)
+                ? "If it still exists, correct the provider's account or region. " + RealityLost.REFRESH_FIRST
+                : "If this is not intended, revert the edit.";
+    }
+
+    private static Finding refusal(CheckInput seen, ClassifiedChange one, GuardMatches.Lien lien, String saw) {
         if (seen.terms().maintenance()) {
             return RULE.refuse(Tier.CRITICAL)
                     .at(one.action())
                     .saw(saw)
-                    .requester("If this is not intended, revert the edit.", LiftRequests.advice(seen));
+                    .requester(firstStep(one, lien), LiftRequests.advice(seen));
         }
         return RULE.refuse(Tier.CRITICAL)
                 .at(one.action())
@@ -118,7 +230,13 @@ final class Guarded implements Check {
 
     private static String howToLift(ClassifiedChange one, GuardMatches.Lien lien) {
         return CommandText.lift(lien.guard().name(), lien.address())
-                .map(command -> ": `" + command + (one.action().effect().isLoss() ? "" : " --no-backup") + "`")
+                .map(command -> ": `" + command
+                        + (one.action().effect() == Effect.FORGET
+                                        || lien.lifts().effects().contains(LiftScope.Kind.DESTROY)
+                                        || requiresBackup(lien)
+                                ? ""
+                                : " --no-backup")
+                        + "`")
                 .orElse(" for this resource; see `holdpoint guard lift --help`.");
     }
 
@@ -131,37 +249,5 @@ final class Guarded implements Check {
                 .approvers(
                         "Check whether it still exists. If it does, this plan uses the wrong account, region or cluster: reject it.",
                         "If it is gone, find out who deleted it before you approve.");
-    }
-
-    private static Optional<String> harm(ClassifiedChange one) {
-        if (one.action().effect() == Effect.FORGET) {
-            return Optional.of(
-                    "remove it from " + (one.member().isPresent() ? "its CloudFormation stack" : "the state"));
-        }
-        return harmToTheResource(one)
-                .or(() -> one.action().moves() ? Optional.of("move it to another address") : Optional.empty());
-    }
-
-    /** What would be felt by whoever uses the thing, under whatever address it is done. */
-    private static Optional<String> harmToTheResource(ClassifiedChange one) {
-        PlannedAction action = one.action();
-        if (action.effect() == Effect.DEPOSED_DELETE) {
-            return Optional.of("delete a deposed copy of it");
-        }
-        if (action.effect().isLoss() && action.effect() != Effect.FORGET && (!one.renewed() || one.renamed())) {
-            return Optional.of(action.effect().word() + " it");
-        }
-        Optional<String> unpredictable = one.stack().flatMap(TemplateRole.Stack::unpredictable);
-        if (unpredictable.isPresent()) {
-            return unpredictable;
-        }
-        if (action.importing()) {
-            return Optional.of("import it");
-        }
-        List<LoweredProtection> lowered = LoweredProtection.in(one);
-        if (lowered.stream().anyMatch(LoweredProtection::ofContents)) {
-            return Optional.of("delete some of its data");
-        }
-        return lowered.isEmpty() ? Optional.empty() : Optional.of("weaken one of its protections");
     }
 }

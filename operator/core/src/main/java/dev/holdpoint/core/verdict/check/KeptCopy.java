@@ -3,6 +3,7 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.verdict.dataloss.LiftMatches;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.input.GuardExemption;
 import dev.holdpoint.core.verdict.input.ReferenceTarget;
 import dev.holdpoint.core.verdict.input.TestedBackup;
 import java.util.Comparator;
@@ -19,11 +20,14 @@ final class KeptCopy {
 
     /** The newest, where several guards cover the thing; empty where there is none that counts. */
     static Optional<TestedBackup> of(CheckInput seen, ClassifiedChange one) {
-        return new LiftMatches(seen, one)
-                .all()
-                .flatMap(lifted -> lifted.backup().stream())
+        return among(new LiftMatches(seen, one).all(), seen, one);
+    }
+
+    static Optional<TestedBackup> among(Stream<GuardExemption> lifts, CheckInput seen, ClassifiedChange one) {
+        return lifts.flatMap(lifted -> lifted.backup().stream())
                 .filter(backup -> !TestedBackup.isAutomatic(backup.copy()))
-                .filter(backup -> seen.classified().stream().noneMatch(other -> touches(other, one, backup.copy())))
+                .filter(backup -> Stream.concat(Stream.of(one), seen.classified().stream())
+                        .noneMatch(other -> touches(other, one, backup.copy())))
                 .max(Comparator.comparing(TestedBackup::taken).thenComparing(TestedBackup::copy));
     }
 
@@ -49,5 +53,9 @@ final class KeptCopy {
                 || copy.contains("://" + name + "/")
                 || copy.contains("://" + name + ".")
                 || copy.startsWith(name + "/");
+    }
+
+    static String sentence(TestedBackup copy) {
+        return "A backup was taken at " + copy.taken() + " (`" + copy.copy() + "`), and its restore test is signed.";
     }
 }

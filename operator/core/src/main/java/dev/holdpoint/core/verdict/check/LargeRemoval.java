@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.scan.EditedBlocks;
@@ -78,6 +79,7 @@ final class LargeRemoval {
 
     private static boolean isExplained(CheckInput seen, EditedBlocks edits, PlannedAction action) {
         return action.isTainted()
+                || seen.plan().engine().equals(Plan.Engine.TEMPLATES)
                 || Address.stack(action.address())
                         .map(Address::configured)
                         .filter(stack -> edits.values().contains(stack)

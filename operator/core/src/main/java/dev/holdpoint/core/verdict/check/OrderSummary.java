@@ -6,6 +6,7 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.dataloss.GuardMatches;
+import dev.holdpoint.core.verdict.dataloss.Harm;
 import dev.holdpoint.core.verdict.dataloss.LiftMatches;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.DataWaiver;
@@ -41,7 +42,8 @@ public final class OrderSummary {
                 .withAddresses(
                         OrderEffects.Kind.NO_BACKUP,
                         verdict.findings().stream()
-                                .filter(it -> it.rule().equals(StatefulDestroy.RULE.name())
+                                .filter(it -> (it.rule().equals(StatefulDestroy.RULE.name())
+                                                || it.rule().equals(Guarded.RULE.name()))
                                         && it.saw().startsWith(DataWaiver.NO_BACKUP))
                                 .map(Finding::address))
                 .with(OrderEffects.Kind.IMPORT, imported(seen))
@@ -70,15 +72,22 @@ public final class OrderSummary {
         if (seen.terms().guards().stream().allMatch(guard -> guard.lifted().isEmpty())) {
             return Stream.empty();
         }
-        GuardMatches liens = new GuardMatches(seen);
-        return seen.classified().stream()
-                .flatMap(one -> Stream.concat(
-                        Guarded.applying(seen, one, liens)
-                                .filter(lien -> lien.lifted().isPresent())
-                                .map(GuardMatches.Lien::address),
-                        new LiftMatches(seen, one)
-                                .bound()
-                                .filter(any -> one.lost())
-                                .map(any -> one.action().stateAddress())));
+        return Stream.concat(
+                Guarded.all(seen).stream()
+                        .flatMap(it -> it.liens().stream())
+                        .filter(lien -> lien.lifted().isPresent())
+                        .map(GuardMatches.Lien::address),
+                seen.lost().stream()
+                        .filter(one ->
+                                new LiftMatches(seen, one).bound().findAny().isPresent())
+                        .map(one -> one.action().stateAddress()));
+    }
+
+    /** The addresses of the guarded resources that remain, and lose some of their data. */
+    public static Stream<String> emptied(CheckInput seen) {
+        return Guarded.all(seen).stream()
+                .flatMap(it -> it.liens().stream())
+                .filter(lien -> lien.lifts().harms().stream().anyMatch(it -> it.backup() == Harm.Backup.REQUIRED))
+                .map(GuardMatches.Lien::address);
     }
 }

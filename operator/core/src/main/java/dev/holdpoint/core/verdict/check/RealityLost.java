@@ -36,7 +36,7 @@ final class RealityLost implements Check {
             "A wrong account, region or credential looks exactly like this, and the plan would create everything"
                     + " again there.");
 
-    private static final String REFRESH_FIRST =
+    static final String REFRESH_FIRST =
             "To accept the loss, first run `holdpoint propose --refresh-only` with `--stack`, and plan again once that is applied.";
 
     private static final int LEAST_FOR_SHARE = 2;
@@ -115,7 +115,7 @@ final class RealityLost implements Check {
                         + (gone.facts().holds().stateful()
                                 ? " It stores " + gone.facts().holds().word() + "."
                                 : "")
-                        + guards.on(gone)
+                        + guards.onMissing(gone)
                                 .min(GuardMatches.STRICTEST)
                                 .map(it -> " The guard '" + it.guard().name() + "' covers it.")
                                 .orElse(""))

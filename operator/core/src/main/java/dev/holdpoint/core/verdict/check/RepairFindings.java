@@ -84,7 +84,7 @@ final class RepairFindings {
         return found;
     }
 
-    private static boolean mayLookElsewhere(CheckInput seen) {
+    static boolean mayLookElsewhere(CheckInput seen) {
         return (seen.onlyRefreshes() && seen.background().editsFiles())
                 || seen.quiet().orElse(List.of()).stream()
                         .anyMatch(change -> !(change instanceof QuietChange.Unprotected));

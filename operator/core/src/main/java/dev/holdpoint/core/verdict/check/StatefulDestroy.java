@@ -12,7 +12,6 @@ import dev.holdpoint.core.verdict.input.TestedBackup;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Refuses the loss of resources that store data, keys or secrets. */
@@ -28,7 +27,7 @@ final class StatefulDestroy implements Check {
                     + " signers can state instead that the data is not needed; in production and for imported types that counts after 24 hours, except for queues and logs."
                     + " Ask, high, for a revoked credential, a regenerated password or key, a move between other"
                     + " types than a type and its successor if neither stores data, and more new versions at once than"
-                    + " `mass-destroy` allows. Ask, normal, while a non-production stack is marked `spec.disposable`",
+                    + " `mass-destroy` allows. Ask, normal, while a non-production stack is marked `spec.disposable`, unless it has imported resources of that type",
             "Applying again creates an empty resource. The data is lost, often with its automatic backups.");
 
     /** Their whole content is a value that they draw, or are given. */
@@ -45,12 +44,12 @@ final class StatefulDestroy implements Check {
 
     @Override
     public List<Finding> judge(CheckInput seen) {
-        Optional<LocalDate> disposable = seen.disposable();
+
         RecoveryFindings recovery = new RecoveryFindings(seen);
         List<Finding> found = new ArrayList<>();
         for (ClassifiedChange one : seen.lost()) {
             if (one.facts().holds().stateful()) {
-                found.add(disposable
+                found.add(seen.disposable(one)
                         .map(until -> givenUp(one, until))
                         .or(() -> recovery.of(one))
                         .orElseGet(() -> judged(seen, one)));
@@ -77,8 +76,7 @@ final class StatefulDestroy implements Check {
     private static Finding outlived(ClassifiedChange one, TestedBackup copy) {
         return RULE.ask(Tier.CRITICAL)
                 .at(one.action())
-                .saw(effect(one) + " A backup was taken at " + copy.taken() + " (`" + copy.copy()
-                        + "`), and its restore test is signed.")
+                .saw(effect(one) + " " + KeptCopy.sentence(copy))
                 .approvers(
                         "Ask what was written since that backup: it will be lost.",
                         "Check that the backup outlives the resource: automatic backups are deleted with their database.");
@@ -93,7 +91,7 @@ final class StatefulDestroy implements Check {
     static boolean needsLift(CheckInput seen, ClassifiedChange one) {
         return one.lost()
                 && one.facts().holds().stateful()
-                && seen.disposable().isEmpty()
+                && seen.disposable(one).isEmpty()
                 && !isCredential(one)
                 && !isDrawnAnew(one);
     }
@@ -201,7 +199,11 @@ final class StatefulDestroy implements Check {
         boolean forgotten = one.action().effect() == Effect.FORGET;
         return RULE.refuse(Tier.CRITICAL)
                 .at(one.action())
-                .saw(effect(one) + (forgotten ? "" : wayBack(one.facts().restore())))
+                .saw(effect(one)
+                        + (forgotten ? "" : wayBack(one.facts().restore()))
+                        + (seen.disposable().isPresent()
+                                ? " The stack may have imported it, so `spec.disposable` does not cover it."
+                                : ""))
                 .because(forgotten ? "Later plans and guards no longer cover it." : RULE.why())
                 .requester(
                         one.member().isPresent() ? TemplateFindings.revert(one.action()) : first,

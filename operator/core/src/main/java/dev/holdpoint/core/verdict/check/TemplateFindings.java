@@ -53,7 +53,9 @@ final class TemplateFindings {
     private static Optional<Finding> ofMember(CheckInput seen, ClassifiedChange one, TemplateRole.Member member) {
         boolean removed = one.action().after().isEmpty();
         // Other rules already judge these losses.
-        if ((one.lost() && one.facts().holds().stateful() && seen.disposable().isEmpty())
+        if ((one.lost()
+                        && one.facts().holds().stateful()
+                        && seen.disposable(one).isEmpty())
                 || (removed && seen.terms().production())
                 || member.stack().after().isEmpty()) {
             return Optional.empty();

@@ -1,20 +1,17 @@
 package dev.holdpoint.core.verdict.dataloss;
 
 import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
-import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.core.verdict.input.GuardExemption;
-import dev.holdpoint.core.verdict.input.StateFacts;
 import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -33,51 +30,97 @@ public final class GuardMatches {
     private final CheckInput seen;
     private final List<Guard> guards;
 
-    /** Addresses of the registered state by what their things are called. */
-    private final Map<String, Map<String, ResourceIdentity>> named = new HashMap<>();
-
-    /** Of the guards in force, with the registered state to know things by. */
     public GuardMatches(CheckInput seen) {
         this.seen = seen;
         this.guards = seen.terms().guards();
-        if (!guards.isEmpty() && seen.registered() instanceof StateFacts.At(var state, var established)) {
-            state.resources()
-                    .forEach((address, resource) -> resource.keys()
-                            .forEach(key -> named.computeIfAbsent(key, k -> new TreeMap<>())
-                                    .put(address, resource)));
-        }
     }
 
     /**
-     * One guard's hold on one thing.
+     * One guard that applies to an action.
      *
-     * @param address under which it covers the thing
-     * @param lifted how people lifted it for exactly this address; empty when they did not
-     * @param sure whether it is this very thing, and not one that shares its id elsewhere
+     * @param address under which it covers the harmed resource
+     * @param lifts the harmed resource and its harms
+     * @param target how the action reaches that address; empty if it is the action's own
+     * @param sure false if the resource only shares an id, which two accounts may both give out
      */
-    public record Lien(Guard guard, String address, Optional<GuardExemption> lifted, boolean sure) {}
+    public record Lien(Guard guard, String address, LiftMatches lifts, Optional<CloudTarget> target, boolean sure) {
+        /** The lifts of exactly this address that allow the harms. */
+        public Stream<GuardExemption> exemptions() {
+            return lifts.in(guard, address);
+        }
 
-    /** The guards that cover its address, before or after a move. A lift names the address before. */
-    public Stream<Lien> on(ClassifiedChange one) {
-        PlannedAction action = one.action();
-        return guards.stream()
-                .filter(guard -> covers(guard, one, action.address()) || covers(guard, one, action.stateAddress()))
-                .map(guard -> lien(guard, one, action.stateAddress(), true));
+        /** The oldest of them. */
+        public Optional<GuardExemption> lifted() {
+            return exemptions().min(Comparator.comparing(GuardExemption::since));
+        }
     }
 
-    /** The guards that cover the same resource at another address. */
+    /** The guards that cover its address, before or after a move, if the action harms it. A lift names the address before. */
+    public Stream<Lien> on(ClassifiedChange one) {
+        return covering(one)
+                .map(guard -> new Lien(
+                        guard, one.action().stateAddress(), new LiftMatches(seen, one), Optional.empty(), true))
+                .filter(lien -> !lien.lifts().harms().isEmpty());
+    }
+
+    /** The guards of a resource that the refresh did not find. */
+    public Stream<Lien> onMissing(ClassifiedChange gone) {
+        return covering(gone)
+                .map(guard -> new Lien(
+                        guard,
+                        gone.action().stateAddress(),
+                        new LiftMatches(seen, gone, Harms.ofMissing()),
+                        Optional.empty(),
+                        true));
+    }
+
+    private Stream<Guard> covering(ClassifiedChange one) {
+        return guards.stream()
+                .filter(guard -> covers(guard, one, one.action().address())
+                        || covers(guard, one, one.action().stateAddress()));
+    }
+
+    /** The guards of the same resource at other addresses, and of the resources that it configures. */
     public Stream<Lien> elsewhere(ClassifiedChange one) {
-        PlannedAction action = one.action();
-        Optional<ResourceIdentity> resource = ResourceIdentity.of(action.type(), action.before());
-        return resource.stream()
-                .flatMap(it -> it.keys().flatMap(key -> named.getOrDefault(key, Map.of()).entrySet().stream()))
-                .filter(other -> !other.getKey().equals(action.address())
-                        && !action.previousAddress().equals(Optional.of(other.getKey()))
-                        && other.getValue().is(resource.get()))
+        Harms harms = new Harms(seen, one);
+        return guards.isEmpty()
+                ? Stream.empty()
+                : Stream.concat(
+                        harms.toDuplicates().stream().flatMap(it -> duplicates(one, it)),
+                        harms.toConfigured().stream().flatMap(this::configured));
+    }
+
+    private Stream<Lien> duplicates(ClassifiedChange one, Harms.Aimed aimed) {
+        ExistingResources existing = ExistingResources.of(seen);
+        return existing.index()
+                .find(aimed.target())
+                .filter(other -> !other.address().equals(one.action().address())
+                        && !other.address().equals(one.action().stateAddress()))
                 .flatMap(other -> guards.stream()
-                        .filter(guard -> covers(guard, one, other.getKey()))
-                        .map(guard -> lien(
-                                guard, one, other.getKey(), other.getValue().isSure(resource.get()))));
+                        .filter(guard -> covers(
+                                guard,
+                                other.type().equals(one.action().type()) ? one : existing.at(other.address()),
+                                other.address()))
+                        .map(guard -> new Lien(
+                                guard,
+                                other.address(),
+                                new LiftMatches(seen, one, aimed.harms()),
+                                Optional.of(aimed.target()),
+                                aimed.target().match(other) == CloudTarget.Match.YES)));
+    }
+
+    /** The lift that destroys a resource covers its settings too. */
+    private Stream<Lien> configured(Harms.Aimed aimed) {
+        return ExistingResources.of(seen)
+                .named(aimed.target())
+                .filter(other -> !other.lost() || other.action().effect() == Effect.FORGET)
+                .flatMap(other -> covering(other)
+                        .map(guard -> new Lien(
+                                guard,
+                                other.action().stateAddress(),
+                                new LiftMatches(seen, other, aimed.harms()),
+                                Optional.of(aimed.target()),
+                                true)));
     }
 
     /** Whether the resource has the same type, catalog entry and guards at its new address, and neither address has a lift. */
@@ -130,13 +173,5 @@ public final class GuardMatches {
                 .filter(it -> guard.covers(address + it.getKey().substring(prefix), it.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    private Lien lien(Guard guard, ClassifiedChange one, String address, boolean sure) {
-        return new Lien(
-                guard,
-                address,
-                new LiftMatches(seen, one).in(guard, address).min(Comparator.comparing(GuardExemption::since)),
-                sure);
     }
 }

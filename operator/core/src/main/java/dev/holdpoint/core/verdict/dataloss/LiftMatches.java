@@ -5,42 +5,29 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.input.Edition;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.core.verdict.input.GuardExemption;
 import dev.holdpoint.core.verdict.input.LiftScope;
 import dev.holdpoint.core.verdict.input.StateFacts;
 import dev.holdpoint.core.verdict.template.TemplateRole;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the lifts that allow one planned action. */
-public record LiftMatches(CheckInput seen, ClassifiedChange one) {
+/** Finds the lifts that allow these harms to one resource. */
+public record LiftMatches(CheckInput seen, ClassifiedChange one, List<Harm> harms) {
+
+    /** For the harms of the resource's own action. */
+    public LiftMatches(CheckInput seen, ClassifiedChange one) {
+        this(seen, one, new Harms(seen, one).own());
+    }
+
     /** The effects that a lift must allow. */
     public Set<LiftScope.Kind> effects() {
-        PlannedAction action = one.action();
-        Set<LiftScope.Kind> effects = EnumSet.noneOf(LiftScope.Kind.class);
-        if (action.effect() == Effect.FORGET) {
-            effects.add(LiftScope.Kind.FORGET);
-        } else if (action.effect().isLoss() && (!one.renewed() || one.renamed())) {
-            effects.add(LiftScope.Kind.DESTROY);
-        } else {
-            LoweredProtection.in(one)
-                    .forEach(
-                            it -> effects.add(it.ofContents() ? LiftScope.Kind.DELETE_DATA : LiftScope.Kind.UNPROTECT));
-            one.stack()
-                    .flatMap(TemplateRole.Stack::unpredictable)
-                    .ifPresent(any -> effects.add(LiftScope.Kind.DELETE_DATA));
-        }
-        if (action.importing()) {
-            effects.add(LiftScope.Kind.IMPORT);
-        }
-        if (action.moves()) {
-            effects.add(LiftScope.Kind.MOVE);
-        }
-        return effects;
+        return harms.stream().map(Harm::kind).collect(Collectors.toSet());
     }
 
     /** A template's resource has the identity of its stack, within which the lift's address names it. */
@@ -56,9 +43,21 @@ public record LiftMatches(CheckInput seen, ClassifiedChange one) {
 
     /** Names a resource whose identity is missing or sensitive: within one version of the state, its address is enough. */
     public String stateVersion() {
+        return inSerial(seen.registered() instanceof StateFacts.At(var state, var established) ? state.serial() : 0);
+    }
+
+    private String inSerial(long serial) {
         return (one.action().effect() == Effect.DEPOSED_DELETE ? "the deposed object" : "the resource")
-                + " in state serial "
-                + (seen.registered() instanceof StateFacts.At(var state, var established) ? state.serial() : 0);
+                + " in state serial " + serial;
+    }
+
+    private boolean isInEarlierState(String resource) {
+        return seen.terms().edition().includes(Edition.SECOND)
+                && seen.background()
+                        .orders()
+                        .serialsWithSame(one.action().stateAddress())
+                        .map(this::inSerial)
+                        .anyMatch(resource::equals);
     }
 
     /** The guard's lifts of this address that allow the action. With {@code maintenance}, a lift of the address alone allows nothing,
@@ -70,8 +69,9 @@ public record LiftMatches(CheckInput seen, ClassifiedChange one) {
     }
 
     private boolean allows(LiftScope scope) {
-        return scope.effects().containsAll(effects())
-                && (scope.resource().equals(stateVersion())
+        return LiftScopes.allows(scope, harms, seen.terms().edition())
+                && (isInEarlierState(scope.resource())
+                        || scope.resource().equals(stateVersion())
                         || identity().map(ResourceIdentity::label).equals(Optional.of(scope.resource())));
     }
 

@@ -35,15 +35,20 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
         if (goesWithTheResource(seen, one)) {
             return List.of();
         }
-        boolean resets = one.action().effect() == Effect.CREATE
-                && one.facts()
-                        .protects()
-                        .filter(protector -> protector.resets() && !ReferenceTarget.isNew(seen, one, protector.by()))
-                        .isPresent();
-        if (!resets) {
-            return in(one).stream()
-                    .filter(lowered -> !lowered.isChosenAnew() && !lowered.goesOn(seen))
-                    .toList();
+        return one.action().effect() == Effect.CREATE
+                ? reset(seen, one)
+                : in(one).stream()
+                        .filter(lowered -> !lowered.isChosenAnew() && !lowered.goesOn(seen))
+                        .toList();
+    }
+
+    /** The protections that a new setting turns off on an existing resource. */
+    static List<LoweredProtection> reset(CheckInput seen, ClassifiedChange one) {
+        if (one.facts()
+                .protects()
+                .filter(protector -> protector.resets() && !ReferenceTarget.isNew(seen, one, protector.by()))
+                .isEmpty()) {
+            return List.of();
         }
         List<LoweredProtection> found = new ArrayList<>();
         Value made = seen.chosen(one);
@@ -125,7 +130,12 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
                 // nothing.
                 boolean moot = one.facts().traits().contents().contains(path)
                         && (one.lost() || !one.facts().holds().stateful());
-                if (!moot && side.lowers(before.at(path), after.at(path))) {
+                if (!moot
+                        && side.lowers(
+                                before.at(path),
+                                one.member().isPresent()
+                                        ? ImplicitProtections.orDefault(path, after)
+                                        : after.at(path))) {
                     found.add(new LoweredProtection(
                             one,
                             path,
@@ -198,7 +208,7 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
 
     /** Of names those that go, unless they are hidden from people; of a number both. */
     private String lost() {
-        List<Value> old = one.action().before().at(path);
+
         List<Value> now = one.action().after().at(path);
         if (!(one.facts().protections().get(path) instanceof SafeSide.Same)) {
             return "changes from " + before + " to " + after;
@@ -206,14 +216,21 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
         if (now.stream().anyMatch(Value.Unknown.class::isInstance)) {
             return "is known only after apply, so any of them may be removed";
         }
-        List<String> gone = Unmatched.places(old, now).stream()
-                .flatMap(place -> old.get(place).plain().stream())
-                .map(FindingPhrases::quoted)
-                .toList();
+        List<String> gone = removedNames().stream().map(FindingPhrases::quoted).toList();
         return "loses "
                 + (gone.isEmpty() || now.stream().anyMatch(Value.Secret.class::isInstance)
                         ? "some"
                         : FindingPhrases.first(gone));
+    }
+
+    /** The columns or other named parts that are removed. */
+    List<String> removedNames() {
+        List<Value> old = one.action().before().at(path);
+        return one.facts().protections().get(path) instanceof SafeSide.Same
+                ? Unmatched.places(old, one.action().after().at(path)).stream()
+                        .flatMap(place -> old.get(place).plain().stream())
+                        .toList()
+                : List.of();
     }
 
     private static String word(SafeSide side, List<Value> values) {

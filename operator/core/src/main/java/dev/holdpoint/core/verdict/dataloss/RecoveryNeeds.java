@@ -39,13 +39,14 @@ public record RecoveryNeeds(List<DataResource> resources, Set<String> destroyed)
 
     /** Leaves out resources that cannot be looked up, because the verdict refuses their plan. */
     public static RecoveryNeeds of(CheckInput seen) {
-        if (seen.terms().recovery().isEmpty() || seen.disposable().isPresent()) {
+        if (seen.terms().recovery().isEmpty()) {
             return NONE;
         }
         Set<String> destroyed = destroyed(seen);
         List<DataResource> resources = new ArrayList<>();
         for (ClassifiedChange one : seen.lost()) {
-            if (lookup(seen, one, destroyed).orElse(null) instanceof Lookup.Possible(var resource)) {
+            if (seen.disposable(one).isEmpty()
+                    && lookup(seen, one, destroyed).orElse(null) instanceof Lookup.Possible(var resource)) {
                 resources.add(resource);
             }
         }

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,9 +18,6 @@ import java.util.stream.Stream;
 public final class RemovedResources {
     /** Paths and ARNs, numbers of accounts, and what clouds make of random digits: nothing else is called so. */
     static final Pattern UNIQUE = Pattern.compile("[/:]|^\\d{12}$|-[0-9a-f]{8,}$");
-
-    /** Attributes that do not say what kind of thing they name. */
-    private static final Set<String> ANYTHING = Set.of("of", "scope", "parent", "target", "resource", "source");
 
     private final Map<String, ClassifiedChange> addresses = new HashMap<>();
     private final Map<String, List<ClassifiedChange>> places = new HashMap<>();
@@ -89,20 +85,17 @@ public final class RemovedResources {
                 link.plain().filter(name -> UNIQUE.matcher(name).find()).isPresent();
         return link.plain().isPresent()
                 ? names.getOrDefault(link, Map.of()).entrySet().stream()
-                        .filter(alike -> unique || isMeant(protector, alike.getKey()))
+                        .filter(alike -> unique
+                                || CloudTarget.mayName(
+                                        protector.action().type(),
+                                        protector
+                                                .facts()
+                                                .protects()
+                                                .orElseThrow()
+                                                .by(),
+                                        alike.getKey()))
                         .flatMap(alike -> alike.getValue().stream())
                 : Stream.empty();
-    }
-
-    /** A plain name may be that of many things: {@code repository_id} means a {@code github_repository}, and no address of Google's. */
-    private static boolean isMeant(ClassifiedChange protector, String type) {
-        String by = protector.facts().protects().orElseThrow().by().replaceAll("_(arn|id|name)$", "");
-        return (ANYTHING.contains(by) || type.endsWith(by.substring(by.lastIndexOf('_') + 1)))
-                && provider(type).equals(provider(protector.action().type()));
-    }
-
-    private static String provider(String type) {
-        return type.substring(0, Math.max(0, type.indexOf('_')));
     }
 
     private static Value link(ClassifiedChange protector) {

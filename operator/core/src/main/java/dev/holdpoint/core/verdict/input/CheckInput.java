@@ -19,6 +19,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The complete input of the verdict's checks.
@@ -59,7 +61,12 @@ public record CheckInput(
 
     /** A case of a plan under terms, with nothing else known yet. */
     public static CheckInput of(Plan plan, EffectivePolicy terms) {
-        List<ClassifiedChange> classified = Classification.of(plan, terms);
+        return of(plan, terms, Stream::empty);
+    }
+
+    /** @param applied the files of the configuration that was last applied */
+    public static CheckInput of(Plan plan, EffectivePolicy terms, Supplier<Stream<String>> applied) {
+        List<ClassifiedChange> classified = Classification.of(plan, terms, applied);
         return new CheckInput(
                 plan,
                 classified,
@@ -139,6 +146,24 @@ public record CheckInput(
     public CheckInput with(ChangeBackground facts) {
         return new CheckInput(
                 plan, classified, terms, registered, contents, source, quiet, madeOn, intent, scan, own, made, facts);
+    }
+
+    /** The same with more values marked as sensitive, for display. */
+    public CheckInput showing(Plan masked, List<ClassifiedChange> changes) {
+        return new CheckInput(
+                masked,
+                changes,
+                terms,
+                registered,
+                contents,
+                source,
+                quiet,
+                madeOn,
+                intent,
+                scan,
+                own,
+                made,
+                background);
     }
 
     /** The plan with the actions predicted from templates: for counts and display, never for comparison with a state or plan file. */
@@ -255,6 +280,13 @@ public record CheckInput(
                 .filter(day -> !terms.production())
                 .filter(day -> !made.forgets())
                 .filter(day -> !isPartial());
+    }
+
+    /** The same for one resource. Imported data is never disposable, which a check without a ledger cannot see. */
+    public Optional<LocalDate> disposable(ClassifiedChange one) {
+        boolean hasLedger = background.change().isPresent()
+                || background.orders().imported().isPresent();
+        return disposable().filter(day -> !hasLedger || !background.orders().mayHaveImported(one.action()));
     }
 
     /** Whether the plan leaves something of the configuration out. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,9 +25,9 @@ import java.util.stream.Stream;
 final class Classification {
     private Classification() {}
 
-    static List<ClassifiedChange> of(Plan plan, EffectivePolicy terms) {
+    static List<ClassifiedChange> of(Plan plan, EffectivePolicy terms, Supplier<Stream<String>> applied) {
         Catalog catalog = terms.catalog();
-        TemplateSources sources = new TemplateSources(plan, catalog.cloudFormation());
+        TemplateSources sources = new TemplateSources(plan, catalog.cloudFormation(), applied);
         List<ClassifiedChange> all = new ArrayList<>();
         for (PlannedAction action : plan.effective()) {
             if (StackExpansion.isStack(action)) {
@@ -98,6 +99,7 @@ final class Classification {
                 plan.failed(),
                 plan.configured(),
                 plan.variables(),
-                plan.words());
+                plan.words(),
+                plan.surroundings());
     }
 }

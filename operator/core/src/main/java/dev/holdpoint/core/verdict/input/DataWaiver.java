@@ -1,6 +1,5 @@
 package dev.holdpoint.core.verdict.input;
 
-import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.PlannedAction;
 import java.time.Duration;
 import java.util.Set;
@@ -32,12 +31,12 @@ public record DataWaiver(String reason, boolean waited) {
 
     /** An imported resource may be production data that another stack has forgotten. */
     public static boolean mustWait(CheckInput seen, PlannedAction action) {
+        EarlierOrders orders = seen.background().orders();
+        // Earlier versions of the state keep a random value, and a failed create has stored nothing.
+        boolean nothingToLose = seen.terms().edition().includes(Edition.SECOND)
+                && (action.type().startsWith("random_") || orders.leftTainted(action));
         return !isTransient(action.type())
-                && (seen.terms().production()
-                        || seen.background()
-                                .orders()
-                                .mayHaveImported(Address.stack(action.address())
-                                        .map(Address::type)
-                                        .orElse(action.type())));
+                && !nothingToLose
+                && (seen.terms().production() || orders.mayHaveImported(action));
     }
 }

@@ -7,8 +7,9 @@ import java.util.Set;
  * The one resource that a lift is bound to, and the effects that it allows.
  *
  * @param resource its identity in the cloud, or the version of the state in which it has the lift's address
+ * @param attributes the only ones that may be weakened or delete data, each alone or as {@code ATTRIBUTE: DETAIL}
  */
-public record LiftScope(Set<Kind> effects, String resource) {
+public record LiftScope(Set<Kind> effects, String resource, Set<String> attributes) {
     public enum Kind {
         DESTROY,
         FORGET,
@@ -20,5 +21,10 @@ public record LiftScope(Set<Kind> effects, String resource) {
 
     public LiftScope {
         effects = Frozen.set(effects);
+        attributes = Frozen.set(attributes);
+    }
+
+    public LiftScope(Set<Kind> effects, String resource) {
+        this(effects, resource, Set.of());
     }
 }

@@ -22,7 +22,7 @@ public final class ReferenceTarget {
     private static final List<String> OWN = List.of("id", "arn", "name");
 
     /** One name in the whole world; others have a namesake in each region and account. */
-    private static final Set<String> GLOBAL =
+    public static final Set<String> GLOBAL =
             Set.of("aws_s3_bucket", "google_storage_bucket", "azurerm_storage_account");
 
     /** Google calls who has which role on a thing after the type of the thing. */

@@ -59,6 +59,11 @@ record ResourceEdit(Set<String> changed, List<String> replacing, List<String> un
     }
 
     private static boolean isOnline(TemplateResource resource, String path) {
+        if (resource.type().equals("AWS::AutoScaling::AutoScalingGroup")) {
+            // Without this policy, CloudFormation keeps the group and at most replaces its instances.
+            Value replaces = Nodes.part(resource.attributes(), "UpdatePolicy.AutoScalingReplacingUpdate.WillReplace");
+            return replaces.isEmpty() || Nodes.same(replaces, Nodes.FALSE);
+        }
         return ONLINE.containsKey(path)
                 && Nodes.text(Nodes.get(resource.attributes(), "UpdatePolicy"), ONLINE.get(path))
                         .equals("true");

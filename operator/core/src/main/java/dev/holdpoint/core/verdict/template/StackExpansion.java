@@ -86,7 +86,7 @@ public final class StackExpansion {
             Map<String, TemplateResource> after = resources(action.after(), planned, StackParameters.Side.PLANNED);
             TemplateDiff diff = new TemplateDiff(catalog, action, before, after);
             List<String> cautions = Stream.concat(
-                            diff.cautions().stream(), unrecordedParameters(deployed, after, diff).stream())
+                            diff.cautions().stream(), unrecordedParameters(deployed, planned, diff).stream())
                     .toList();
             Part own = stack(
                     action.of(own(action.before(), deployed), own(action.after(), planned)),
@@ -100,18 +100,48 @@ public final class StackExpansion {
                             cautions));
             return Stream.concat(Stream.of(own), diff.parts().stream()).toList();
         } catch (UnreadableTemplate e) {
-            return unexpanded(OPAQUE.get("aws_cloudformation_stack_set"), which + e.getMessage());
+            return Stream.concat(
+                            unexpanded(OPAQUE.get("aws_cloudformation_stack_set"), which + e.getMessage()).stream(),
+                            removedAsWritten(deployed, planned).stream())
+                    .toList();
         }
     }
 
+    /** A macro usually keeps the written resources, so one that stores data and is no longer written counts as removed. */
+    private List<Part> removedAsWritten(Value deployed, Value planned) {
+        Optional<Value> next = sources.parse(planned);
+        if (next.isEmpty() || action.effect() != Effect.UPDATE) {
+            return List.of();
+        }
+        Set<String> kept = facts(TemplateResource.writtenIn(next.get(), catalog.cloudFormation()))
+                .keySet();
+        Map<String, TemplateResource> removed = new TreeMap<>();
+        sources.parse(deployed).stream()
+                .flatMap(it -> TemplateResource.writtenIn(it, catalog.cloudFormation()).stream())
+                .filter(it -> !kept.contains(it.address(action.stateAddress()))
+                        && MemberFacts.of(catalog, it, action.stateAddress())
+                                .holds()
+                                .stateful())
+                .forEach(it -> removed.put(it.id(), it));
+        return new TemplateDiff(catalog, action, removed, Map.of()).parts();
+    }
+
     /** An update resets a parameter that was set outside this configuration, and no refresh shows that value. */
-    private Optional<String> unrecordedParameters(
-            Value deployed, Map<String, TemplateResource> after, TemplateDiff diff) {
+    private Optional<String> unrecordedParameters(Value deployed, Value planned, TemplateDiff diff) {
+        // Two templates alone have no stack, whose parameters may have any value on both sides.
+        boolean local = action.before().at("id").getFirst().isEmpty();
+        Map<String, TemplateResource> after = resources(
+                action.after(), planned, local ? StackParameters.Side.IMPORTED : StackParameters.Side.PLANNED);
         Set<String> atRisk = new TreeSet<>(new TemplateDiff(
                         catalog, action, resources(action.before(), deployed, StackParameters.Side.IMPORTED), after)
                 .dataLosses());
         diff.dataLosses().forEach(atRisk::remove);
-        return atRisk.isEmpty() || action.before().at("id").getFirst().isEmpty()
+        if (local && !atRisk.isEmpty()) {
+            return Optional.of(
+                    "This comparison assumes the parameters' defaults. With other values, the update may destroy or replace "
+                            + FindingPhrases.list(atRisk) + ".");
+        }
+        return atRisk.isEmpty()
                 ? Optional.empty()
                 : Optional.of("A parameter that the state lacks decides whether the update keeps "
                         + FindingPhrases.list(atRisk)

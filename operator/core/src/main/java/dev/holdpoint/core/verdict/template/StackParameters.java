@@ -25,6 +25,8 @@ public final class StackParameters {
     /** CloudFormation returns this for a {@code NoEcho} parameter. */
     private static final Value WITHHELD = new Value.Text("****");
 
+    private static final String NO_ECHO = "Fn::NoEcho";
+
     private static final Pattern ARN =
             Pattern.compile("arn:([a-z-]+):cloudformation:([a-z0-9-]+):(\\d{12}):stack/([^/]+)/.+");
 
@@ -75,7 +77,11 @@ public final class StackParameters {
     private static Value value(String name, Value declared, Value all, Side side) {
         Value given = all.bare() instanceof Value.Unknown ? all.bare() : Nodes.get(all.bare(), name);
         boolean unset = given instanceof Value.Null;
-        if ((side == Side.IMPORTED && unset) || (side != Side.PLANNED && given.equals(WITHHELD))) {
+        if (side != Side.PLANNED && given.equals(WITHHELD)) {
+            // The name is a key, because the strings that a sensitive value replaces are masked everywhere.
+            return Nodes.call(NO_ECHO, Nodes.call(name, Nodes.TRUE));
+        }
+        if (side == Side.IMPORTED && unset) {
             return Nodes.call("Fn::DeployedValue", new Value.Text(name));
         }
         Value value = unset ? Nodes.get(declared, "Default") : given;
@@ -106,6 +112,13 @@ public final class StackParameters {
                                         item.plain().orElseThrow().strip())))
                         .orElse(value)
                 : value;
+    }
+
+    /** The {@code NoEcho} parameters that a deployed value depends on. */
+    static Stream<String> withheldIn(Value value) {
+        return Nodes.all(value).stream()
+                .flatMap(node -> Nodes.fields(Nodes.get(node, NO_ECHO)).keySet().stream())
+                .distinct();
     }
 
     private static boolean isNoEcho(Value declared) {
@@ -157,7 +170,7 @@ public final class StackParameters {
     /** The values and defaults of a plan's parameters that are {@code NoEcho} or have a secret's name. The engine does not mark them. */
     public static Set<String> secrets(Plan plan, Catalog catalog, BiPredicate<String, Value> isNamedSecret) {
         Set<String> secrets = new HashSet<>();
-        TemplateSources sources = new TemplateSources(plan, catalog.cloudFormation());
+        TemplateSources sources = new TemplateSources(plan, catalog.cloudFormation(), Stream::empty);
         Stream.concat(plan.actions().stream(), plan.drift().stream())
                 .filter(StackExpansion::isStack)
                 .forEach(action -> {

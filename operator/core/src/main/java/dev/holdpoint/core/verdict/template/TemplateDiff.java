@@ -5,6 +5,7 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ final class TemplateDiff {
             Map<String, TemplateResource> written) {
         this.catalog = catalog;
         this.stack = stack;
-        Map<String, TemplateResource> after = References.resolve(before, written);
+        Map<String, TemplateResource> after = References.resolve(before, GrownMappings.asDeployed(before, written));
         before.values().stream()
                 .filter(TemplateResource::mayExist)
                 .forEach(old -> compare(old, Optional.ofNullable(after.get(old.id()))));
@@ -38,7 +39,10 @@ final class TemplateDiff {
                     TemplateResource old = before.get(now.id());
                     return old == null || !old.mayExist() || !old.type().equals(now.type());
                 })
-                .forEach(this::create);
+                .forEach(now -> {
+                    create(now);
+                    SideEffects.pruning(now, address(now), before, after).ifPresent(unpredictable::add);
+                });
     }
 
     List<StackExpansion.Part> parts() {
@@ -56,7 +60,7 @@ final class TemplateDiff {
     /** The addresses of the lost resources that may store data. */
     List<String> dataLosses() {
         return parts.stream()
-                .filter(it -> it.action().effect().isLoss() && MemberFacts.mayStoreData(it.facts()))
+                .filter(it -> it.action().effect().isLoss() && it.facts().mayStoreData())
                 .map(it -> it.action().address())
                 .toList();
     }
@@ -96,7 +100,11 @@ final class TemplateDiff {
 
     private void update(TemplateResource old, TemplateResource now, boolean retained, boolean mayBeNew) {
         ResourceEdit edit = ResourceEdit.between(old, now);
-        boolean stateful = MemberFacts.mayStoreData(facts(old)) || old.isCustom();
+        // An instance keeps its disks when it is stopped for a new size or new user data.
+        boolean stateful = MemberFacts.hasDataDisk(old)
+                ? edit.undecided().contains(MemberFacts.DISKS)
+                : facts(old).mayStoreData() || old.isCustom();
+        cautions.addAll(SideEffects.ofUpdate(old, edit, address(old)));
         if (!edit.replacing().isEmpty() || (stateful && !edit.undecided().isEmpty())) {
             Effect effect = old.schema().deletesFirst() ? Effect.REPLACE_DESTROY_FIRST : Effect.REPLACE_CREATE_FIRST;
             replace(
@@ -122,7 +130,7 @@ final class TemplateDiff {
             unpredictable.add("change the nested stack " + address(old) + ", whose template cannot be read");
         } else if (old.isNested()) {
             cautions.add("The update reads the template of " + address(old) + " again, and no plan shows it.");
-        } else if (stateful && dependsOnSsm(now)) {
+        } else if ((stateful || facts(old).all().contains(Holds.COMPUTE)) && dependsOnSsm(now, stateful)) {
             cautions.add(
                     "The update destroys or replaces " + address(old) + " if a value in Parameter Store has changed.");
         }
@@ -137,10 +145,12 @@ final class TemplateDiff {
                                 || Nodes.function(node).isPresent()));
     }
 
-    private static boolean dependsOnSsm(TemplateResource resource) {
+    private static boolean dependsOnSsm(TemplateResource resource, boolean stateful) {
         return Stream.concat(
                         Stream.of(resource.condition()),
-                        Stream.concat(resource.schema().replaces().stream(), resource.schema().mayReplace().stream())
+                        Stream.concat(
+                                        resource.schema().replaces().stream(),
+                                        resource.schema().mayReplace().stream().filter(any -> stateful))
                                 .map(path -> Nodes.part(resource.properties(), path)))
                 .flatMap(value -> Nodes.all(value).stream())
                 .anyMatch(node -> node.plain().orElse("").contains(StackParameters.FROM_SSM));

@@ -41,7 +41,8 @@ record TemplateResource(
             List.of(),
             List.of("*"),
             List.of(),
-            false);
+            false,
+            Map.of());
 
     /** All resources by logical id, including those whose condition is false. CDK's usage report is no resource. */
     static Map<String, TemplateResource> allOf(Value template, Map<String, Value> parameters, TemplateFormat format) {
@@ -76,7 +77,16 @@ record TemplateResource(
                 .map(it -> {
                     String type = Nodes.text(it.getValue(), "Type");
                     return new TemplateResource(
-                            it.getKey(), type, "", schema(type, format), Nodes.TRUE, Value.nothing(), Value.nothing());
+                            it.getKey(),
+                            type,
+                            "",
+                            schema(type, format),
+                            Nodes.TRUE,
+                            Value.nothing(),
+                            Nodes.with(
+                                    Value.Fields.of(Map.of()),
+                                    ON_DELETE,
+                                    new Value.Text(Nodes.text(it.getValue(), ON_DELETE))));
                 })
                 .toList();
     }

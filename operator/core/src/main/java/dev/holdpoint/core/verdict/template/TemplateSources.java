@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.template;
 
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,11 +30,15 @@ public final class TemplateSources {
             "https://(?:([a-z0-9.-]{3,63})\\.)?s3(?:[.-][a-z]{2,4}(?:-[a-z]+){1,2}-\\d)?\\.amazonaws\\.com(?:\\.cn)?/([\\w./-]{1,1100})");
 
     private final Plan plan;
+    private final Supplier<Stream<String>> applied;
+    private final Map<Value, Value> originals = new HashMap<>();
     private final TemplateFormat format;
     private final List<PlannedAction> objects;
     private final Map<String, Optional<Value>> parsed = new HashMap<>();
 
-    public TemplateSources(Plan plan, TemplateFormat format) {
+    /** @param applied the files of the configuration that was last applied */
+    public TemplateSources(Plan plan, TemplateFormat format, Supplier<Stream<String>> applied) {
+        this.applied = applied;
         this.plan = plan;
         this.format = format;
         objects = plan.actions().stream()
@@ -52,7 +58,38 @@ public final class TemplateSources {
     /** The provider reads the deployed template back into the body, also if it came from a URL. */
     Value deployed(Value stack) {
         Value body = stack.at(BODY).getFirst();
-        return body.isEmpty() ? uploaded(stack, PlannedAction::before) : body;
+        return body.isEmpty()
+                ? uploaded(stack, PlannedAction::before)
+                : originals.computeIfAbsent(body, any -> original(stack, body));
+    }
+
+    /** CloudFormation returns a question mark for each character outside ASCII. The template that was applied has the real ones. */
+    private Value original(Value stack, Value body) {
+        Optional<Value> returned =
+                body.plain().filter(text -> text.contains("?")).flatMap(any -> parse(body));
+        if (returned.isEmpty()) {
+            return body;
+        }
+        Stream<String> recorded = Stream.concat(
+                        Stream.of(uploaded(stack, it -> it.effect() == Effect.NOOP ? it.after() : it.before())),
+                        plan.drift().stream().map(it -> Nodes.get(it.before(), BODY)))
+                .flatMap(it -> it.plain().stream());
+        Map<Value, String> candidates = new HashMap<>();
+        Stream.concat(recorded, applied.get())
+                .filter(text -> text.contains("Resources"))
+                .sorted()
+                .forEach(text -> format.parse(text)
+                        .filter(it -> !it.equals(returned.get()) && inAscii(it).equals(inAscii(returned.get())))
+                        .ifPresent(it -> candidates.putIfAbsent(it, text)));
+        return candidates.size() == 1 && body.equals(inAscii(body))
+                ? new Value.Text(candidates.values().iterator().next())
+                : body;
+    }
+
+    private static Value inAscii(Value node) {
+        return node instanceof Value.Text(var text)
+                ? new Value.Text(text.replaceAll("\\P{ASCII}", "?"))
+                : Nodes.map(node, TemplateSources::inAscii);
     }
 
     /** The new template; empty if its URL may serve another text when CloudFormation reads it. */
@@ -74,14 +111,9 @@ public final class TemplateSources {
 
     /** A reference makes the engine upload the object before it updates the stack. */
     private boolean waitsFor(PlannedAction stack, PlannedAction object) {
-        return moduleInstance(stack).equals(moduleInstance(object))
+        return Address.moduleInstance(stack.address()).equals(Address.moduleInstance(object.address()))
                 && !plan.attributesOf(Address.configured(object.address()), stack, URL)
                         .isEmpty();
-    }
-
-    private static List<String> moduleInstance(PlannedAction action) {
-        List<String> steps = Address.steps(action.address());
-        return steps.subList(0, Math.max(0, steps.size() - 2));
     }
 
     /** The provider prefers the URL, and the plan then repeats the old body. */

@@ -130,7 +130,9 @@ class LiftSequencesTest {
             CheckInput seen =
                     input(new Place(true, "db.orders", Set.of()), new Cases().vanished("db.orders"), scope, List.of());
 
-            assertThat(Checks.judge(seen)).isInstanceOf(Verdict.Humans.class).returns(Tier.CRITICAL, Verdict::tier);
+            assertThat(Checks.judge(seen))
+                    .isInstanceOf(seen.onlyRefreshes() ? Verdict.Humans.class : Verdict.Refused.class)
+                    .returns(Tier.CRITICAL, Verdict::tier);
             assertThat(Checks.judge(seen.after(List.of(new QuietChange.Retargeted("aws", "region", false, 1)))))
                     .isInstanceOf(Verdict.Refused.class);
         }
