@@ -617,7 +617,7 @@ spec:
                     type: string
                 type: object
               notified:
-                description: "On an InfrastructureStack only: the notifications that were sent about it, so that none is repeated."
+                description: "The notifications that were sent about it, so that none is repeated."
                 items:
                   maxLength: 64
                   type: string

@@ -30,8 +30,7 @@ public class SettingsStatus {
     public StackCheckStatus check;
 
     @Size(max = 8)
-    @JsonPropertyDescription(
-            "On an InfrastructureStack only: the notifications that were sent about it, so that none is repeated.")
+    @JsonPropertyDescription("The notifications that were sent about it, so that none is repeated.")
     public List<@Size(max = 64) String> notified;
 
     @JsonPropertyDescription("On a ChangeRepository only: whether the operator can reach the notification webhook.")

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.review.derive.VerdictFacts;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +27,15 @@ class ArchitectureTest {
                 CODE.stream().map(type -> type.getPackageName().split("\\.")[2]).collect(Collectors.toSet());
         assertThat(packages).contains("api", "core", "app");
         assertThat(CODE).hasSizeGreaterThan(100);
+    }
+
+    @Test
+    void only_one_class_outside_core_assembles_the_input_of_a_verdict() {
+        assertThat(CODE.get(CheckInput.class).getMethodCallsToSelf().stream()
+                        .filter(call -> call.getName().equals("of"))
+                        .map(call -> call.getOriginOwner().getName())
+                        .filter(name -> !name.startsWith("dev.holdpoint.core.")))
+                .containsOnly(VerdictFacts.class.getName());
     }
 
     @TestFactory

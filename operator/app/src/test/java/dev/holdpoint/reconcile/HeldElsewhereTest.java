@@ -2,27 +2,54 @@ package dev.holdpoint.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.FindingStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.Pasted;
+import dev.holdpoint.cli.TestUser;
+import dev.holdpoint.cli.guard.GuardedShop;
+import dev.holdpoint.cli.settings.SettingsSignCommand;
+import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
+import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.reconcile.state.HeldElsewhere;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.cel.CelRules;
 import dev.holdpoint.review.derive.Derivation;
 import dev.holdpoint.review.derive.Derived;
+import dev.holdpoint.review.derive.EffectivePolicies;
 import dev.holdpoint.review.derive.PlanDerivation;
 import dev.holdpoint.review.engine.EngineFormats;
+import dev.holdpoint.testing.GitShop;
+import dev.holdpoint.testing.Shop;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A thing that two stacks have is undone by one what the other does, and destroyed by either. */
 @Tag("slow")
@@ -34,9 +61,18 @@ class HeldElsewhereTest {
 
     private ShopWorld world;
 
+    /** If there are any, they take the place of the import. */
+    private List<OutwardHarm> harms = List.of();
+
     @BeforeEach
     void open() {
-        world = new ShopWorld(folder, importing());
+        GitShop git = new GitShop(folder);
+        git.shop.adjust = object -> {
+            if (object instanceof ApproverRoster roster) {
+                roster.getSpec().people.getFirst().stacks = List.of(Shop.STACK, "billing");
+            }
+        };
+        world = new ShopWorld(git, importing());
     }
 
     @AfterEach
@@ -45,7 +81,7 @@ class HeldElsewhereTest {
     }
 
     /** The real derivation; but the plan, which is of an engine without providers, imports a database besides. */
-    private static Derivation importing() {
+    private Derivation importing() {
         Derivation real = new PlanDerivation(new EngineFormats(), CatalogFiles.load(), new CelRules());
         Map<String, ResourceIdentity> imported =
                 Map.of("aws_db_instance.main", new ResourceIdentity("aws_db_instance", "payments", ARN));
@@ -65,24 +101,41 @@ class HeldElsewhereTest {
                                             var recovery,
                                             var effects,
                                             var lifts,
-                                            var attachments)
-                            ? new Derived(verdict, quorum, cover, actions, imported, review, json, recovery)
+                                            var attachments,
+                                            var own)
+                            ? new Derived(
+                                    verdict,
+                                    quorum,
+                                    cover,
+                                    actions,
+                                    harms.isEmpty() ? imported : none,
+                                    review,
+                                    json,
+                                    recovery,
+                                    effects,
+                                    lifts,
+                                    attachments,
+                                    harms)
                             : answer;
                 });
     }
 
     /** Another stack's state, with a database of this name. */
     private void payments(String arn) {
+        store("payments", arn);
+    }
+
+    private void store(String stack, String arn) {
         StackState state = new StackState();
-        state.getMetadata().setName("payments");
+        state.getMetadata().setName(stack);
         state.getMetadata().setNamespace("holdpoint-state");
         state.setSpec(new StackStateSpec());
-        state.getSpec().stack = "payments";
-        state.getSpec().applyAccount = "payments";
+        state.getSpec().stack = stack;
+        state.getSpec().applyAccount = stack;
         world.install(state);
         StateStore stateStore = world.ports().stateStore();
         StackState held = stateStore
-                .claim(stateStore.find("payments").orElseThrow(), new StateStore.Claim("its-pod", 1, "agents/other"))
+                .claim(stateStore.find(stack).orElseThrow(), new StateStore.Claim("its-pod", 1, "agents/other"))
                 .orElseThrow();
         byte[] bytes = """
                 {"version": 4, "serial": 1, "lineage": "l", "resources": [{"mode": "managed", "type": "aws_db_instance",
@@ -130,5 +183,103 @@ class HeldElsewhereTest {
         ChangeStatus status = shop.change().getStatus();
         assertThat(status.phase).isEqualTo(Phase.AwaitingApproval);
         assertThat(status.message).contains("held back").contains("the stack payments has it already");
+    }
+
+    private DeletionGuard guardIn(String name) {
+        store(name, ARN);
+        InfrastructureStack stack = world.shop.stack(1);
+        stack.getMetadata().setName(name);
+        stack.getSpec().path = "other";
+        world.install(world.shop.signed(stack, "ada", "ben"));
+        DeletionGuard guard = world.shop.guard(1, "aws_db_instance.main");
+        guard.getSpec().stack = name;
+        return world.shop.signed(guard, "ada", "ben");
+    }
+
+    /** @param arn empty if only the id is known */
+    private void planDestroys(String arn) {
+        PlannedAction action = new PlannedAction(
+                "aws_db_instance.copy",
+                Optional.empty(),
+                PlannedAction.Mode.MANAGED,
+                "aws_db_instance",
+                "",
+                Effect.DELETE,
+                false,
+                "",
+                Value.Fields.of(Map.of("id", new Value.Text("payments"), "arn", new Value.Text(arn))),
+                Value.nothing(),
+                List.of());
+        harms = OutwardHarm.of(
+                CheckInput.of(
+                        Plan.nothing().with(List.of(action), List.of(), List.of()),
+                        EffectivePolicies.of(Optional.empty(), List.of(), Map.of(), CatalogFiles.load())),
+                Shop.STACK,
+                any -> true);
+    }
+
+    @Test
+    void the_guard_of_another_stack_refuses_until_the_printed_command_lifts_it() throws IOException {
+        planDestroys(ARN);
+        GuardedShop owner = new GuardedShop(
+                        world,
+                        new TestUser(folder.resolve("ada-home")).withKey(world.shop.keyFile("ada"), "id_ed25519"))
+                .install(guardIn("payments"));
+        ShopAtWork shop = new ShopAtWork(world);
+        shop.plan(ShopAtWork.RENDERED);
+        InfrastructureChange change = shop.change();
+        assertThat(change.getStatus().phase).isEqualTo(Phase.Refused);
+        FindingStatus finding = change.getStatus().findings.getFirst();
+        assertThat(finding.saw).contains("of the stack payments, which the guard 'shop-data' covers");
+        assertThat(finding.remedy.getFirst()).doesNotContain("of-somebody");
+
+        Cli first = owner.lift(
+                "y\nlast-dump\nnow\nnow\n",
+                Pasted.arguments(finding.remedy.getFirst().replace("put the key here", "of-somebody"), "guard lift"));
+        TestUser ben = new TestUser(folder.resolve("ben-home")).withKey(world.shop.keyFile("ben"), "id_ed25519");
+        Cli.run(
+                new SettingsSignCommand("ssh-keygen", ben.at(world.now, "").environment()),
+                Pasted.arguments(first.output(), "settings sign"));
+        assertThat(owner.lift("", Pasted.arguments(first.output(), "guard lift"))
+                        .output())
+                .contains("The lift is in force");
+
+        assertThat(objections(change, Shop.NOW.minusSeconds(1)))
+                .as("opened before the lift")
+                .hasSize(1);
+        assertThat(objections(change, Shop.NOW.plusSeconds(600))).isEmpty();
+    }
+
+    private List<Objection> objections(InfrastructureChange change, Instant opened) {
+        change.getMetadata().setCreationTimestamp(opened.toString());
+        return new HeldElsewhere(world.ports())
+                .of(world.context(change), new HeldElsewhere.PlanReach(Map.of(), harms), stack -> true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"payments, AwaitingApproval", "billing, Approved"})
+    void an_uncertain_match_waits_for_an_approver_of_the_guarding_stack(String stack, Phase phase) {
+        planDestroys("");
+        world.install(guardIn(stack));
+        ShopAtWork shop = new ShopAtWork(world);
+        shop.publish();
+        shop.vote("ada", 1, "approve");
+        shop.attest();
+        ChangeStatus status = shop.change().getStatus();
+        assertThat(status.phase).isEqualTo(phase);
+        assertThat(status.message.contains("An approver of " + stack)).isEqualTo(phase != Phase.Approved);
+    }
+
+    @Test
+    void a_guard_that_is_newer_than_the_order_holds_the_pod() {
+        planDestroys(ARN);
+        ShopAtWork shop = new ShopAtWork(world);
+        shop.publish();
+        shop.vote("ada", 1, "approve");
+        shop.attest();
+        assertThat(shop.change().getStatus().phase).isEqualTo(Phase.Approved);
+        world.install(guardIn("payments"));
+        shop.name(ShopAtWork.POD);
+        assertThat(world.context(shop.change()).history().intent(Shop.STACK, 1)).isEmpty();
     }
 }

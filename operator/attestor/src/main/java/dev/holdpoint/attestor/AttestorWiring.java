@@ -91,6 +91,7 @@ public final class AttestorWiring {
         LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
         List<ApplyHold> holds = new ArrayList<>();
         holds.add(new PauseHold(ports.clock()));
+        holds.add(new OtherStacksHold(ports));
         holds.add(new ProviderHold(parts.forges(), ports.clock()));
         holds.add(new StagingHold(changes, ports.clock()));
         holds.add(new BranchRulesHold(parts.forges(), changes, ports.clock()));

@@ -7,7 +7,6 @@ import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.LazyFact;
-import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.ledger.PlanApproved;
@@ -22,7 +21,6 @@ import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.round.EarlierRounds;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.runs.RunRoles;
-import dev.holdpoint.reconcile.state.HeldElsewhere;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundSources;
 import java.time.Instant;
@@ -37,7 +35,7 @@ final class BallotObserver {
     private final AttestorDependencies parts;
     private final ReviewReader reviews;
     private final Changes changes;
-    private final HeldElsewhere elsewhere;
+
     private final EarlierRounds earlier;
 
     BallotObserver(Ports ports, AttestorDependencies parts, ReviewReader reviews, Changes changes) {
@@ -45,7 +43,7 @@ final class BallotObserver {
         this.parts = parts;
         this.reviews = reviews;
         this.changes = changes;
-        this.elsewhere = new HeldElsewhere(ports.stateStore(), ports.rounds());
+
         this.earlier = new EarlierRounds(
                 ports.rounds(),
                 round -> ports.plans()
@@ -100,7 +98,6 @@ final class BallotObserver {
                     .cover()
                     .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
                     .orElseGet(() -> view(count.votes().ballot(), required));
-            facts.heldBack = isGiven(facts.ballot) ? heldBack(context, preview.get()) : Optional.empty();
             facts.groupHold =
                     new LazyFact<>(() -> ChangeGroup.flowOf(context, changes).beforeOrder(context.stack()));
             if (facts.unrecorded == 0
@@ -158,15 +155,6 @@ final class BallotObserver {
                 && count.unrecorded(context.history()
                                 .recorded(context.uid(), count.poll().template().round()))
                         .isEmpty();
-    }
-
-    private static boolean isGiven(BallotView ballot) {
-        return ballot instanceof BallotView.Granted || ballot instanceof BallotView.Covered;
-    }
-
-    /** The controller refused what another stack had when it was planned; this is about what one took since. */
-    private Optional<String> heldBack(ChangeContext context, Preview preview) {
-        return elsewhere.of(context, preview).stream().findFirst().map(Objection::toString);
     }
 
     /** The votes name a ledger head; what was fetched must contain it, or somebody shows an older ledger. */

@@ -81,7 +81,7 @@ final class ControllerObserver {
         this.rounds = parts.rounds();
         this.reports = parts.reports();
         this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
-        this.elsewhere = new HeldElsewhere(ports.stateStore(), ports.rounds());
+        this.elsewhere = new HeldElsewhere(ports);
         this.uploads = new UploadCheck(ports.stateStore(), ports.rounds());
         this.neighbours = parts.neighbours();
         this.successions = parts.successions();

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ApprovalStatus;
+import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.DriftResult;
 import dev.holdpoint.api.DriftStatus;
 import dev.holdpoint.api.DriftedResource;
 import dev.holdpoint.api.FindingStatus;
+import dev.holdpoint.api.GuardLift;
+import dev.holdpoint.api.GuardStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.MemberStatus;
@@ -21,6 +25,7 @@ import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.api.UndeliveredSettings;
 import dev.holdpoint.core.verdict.input.DataWaiver;
 import dev.holdpoint.ports.CopyHealth;
 import dev.holdpoint.reconcile.ChangeConditions;
@@ -133,6 +138,46 @@ class NotifierTest {
         shop.run(10, 60);
 
         assertThat(item(0).path("detail").asText()).endsWith("no backup exists: aws_s3_bucket.thumbnails");
+    }
+
+    @Test
+    void a_lift_without_a_backup_is_sent_once_when_it_is_in_force() {
+        DeletionGuard guard = shop.world.shop.guard(2, "aws_s3_bucket.*");
+        GuardLift lift = new GuardLift();
+        lift.address = "aws_s3_bucket.thumbnails";
+        lift.until = "2026-11-24T00:00:00Z";
+        lift.dataNotNeeded = "Generated again";
+        guard.getSpec().lifts = List.of(lift);
+        shop.world.install(guard);
+        shop.run(10, 60);
+        assertThat(webhook.events()).isEmpty();
+
+        DeletionGuard stored = client.resource(guard).get();
+        stored.setStatus(new GuardStatus());
+        stored.getStatus().inForce = 2L;
+        stored.getStatus().lifted = List.of(lift.address);
+        client.resource(stored).updateStatus();
+        shop.run(10, 60);
+        shop.restart();
+        shop.run(10, 600);
+        assertThat(webhook.events()).containsExactly("wait-started");
+        assertThat(item(0).path("detail").asText()).contains("without the lift of: aws_s3_bucket.thumbnails");
+    }
+
+    @Test
+    void weaker_settings_are_sent_once_when_their_wait_starts() {
+        ChangeRepository repository = client.resource(shop.world.repository()).get();
+        UndeliveredSettings edit = new UndeliveredSettings();
+        edit.message = "DeletionGuard shop: it weakens the protection of production data";
+        edit.until = "2026-11-21T12:00:00Z";
+        repository.setStatus(new SettingsStatus());
+        repository.getStatus().undelivered = List.of(edit);
+        client.resource(repository).updateStatus();
+        shop.run(10, 60);
+        shop.restart();
+        shop.run(10, 600);
+        assertThat(webhook.events()).containsExactly("wait-started");
+        assertThat(item(0).path("detail").asText()).contains("revert its merge", edit.message);
     }
 
     @Test

@@ -122,6 +122,9 @@ public final class GuardLiftCommand implements Callable<Integer> {
     @Mixin
     private LiftOptions options = new LiftOptions();
 
+    @ArgGroup(exclusive = false)
+    private OtherStackOptions other;
+
     @Mixin
     private MaskedAddresses masked = new MaskedAddresses();
 
@@ -166,6 +169,14 @@ public final class GuardLiftCommand implements Callable<Integer> {
     }
 
     private int forAddress(AppliedGuard applied, String address) {
+        if (other != null) {
+            WantedLifts wanted = new WantedLifts(applied, List.of(other.lift(applied, address)));
+            wanted.lines().forEach(this::say);
+            return lift(
+                    List.of(wanted),
+                    "holdpoint guard lift " + applied.name() + " " + ShellWord.of(address) + other.flags(),
+                    "propose the change again");
+        }
         if (applied.allowsMaintenance()) {
             throw new UserError(
                     Exit.BAD_INPUT,
@@ -182,6 +193,9 @@ public final class GuardLiftCommand implements Callable<Integer> {
     }
 
     private int forChange(SettingsRoute route, RefusedChange refused) {
+        if (other != null) {
+            throw Dialog.wrong("--from-stack needs a guard and an address instead of --for");
+        }
         LiftsFile needs = refused.needs();
         masked.complete(needs.lifts(), question -> user.ask(spec, question));
         List<WantedLifts> wanted = WantedLifts.of(route, needs.stack(), needs.lifts());
@@ -202,6 +216,10 @@ public final class GuardLiftCommand implements Callable<Integer> {
     private int lift(List<WantedLifts> all, String command, String nextStep) {
         options.check(all.stream().flatMap(it -> it.lifts().stream()).distinct().toList());
         List<String> notes = new ArrayList<>();
+        if (options.waivesData()
+                && all.stream().flatMap(it -> it.lifts().stream()).noneMatch(it -> it.needsBackup)) {
+            notes.add("Note: none of these lifts needs a backup, so --data-not-needed is not recorded.");
+        }
         SettingsRoute route = all.getFirst().guard().route();
         String title = "Lift the guards of " + all.getFirst().guard().guard().getSpec().stack + " for "
                 + all.stream().flatMap(it -> it.addresses().stream()).distinct().collect(Collectors.joining(", "));

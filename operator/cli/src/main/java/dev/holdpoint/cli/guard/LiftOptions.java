@@ -72,13 +72,14 @@ final class LiftOptions {
                     + Sentences.visible(String.join(", ", data))
                     + ". If that data is not needed, say why with --data-not-needed");
         }
-        if (notNeeded != null && data.isEmpty()) {
-            throw wrong("none of these lifts needs a backup; leave out --data-not-needed");
-        }
         if (bound && namesBackup() && data.size() != 1) {
             throw wrong("--backup is for one resource, and " + data.size()
                     + " of this change need a backup. Leave it out, and answer for each");
         }
+    }
+
+    boolean waivesData() {
+        return notNeeded != null;
     }
 
     boolean declinesBackup() {

@@ -66,6 +66,7 @@ final class NotificationFinder {
         byUid.keySet().retainAll(candidates);
         lister.list(InfrastructureStack.class)
                 .forEach(stack -> pending.addAll(new StackNotifications(stack).pending()));
+        pending.addAll(WaitNotifications.pending(lister));
         return new Found(pending, planning);
     }
 

@@ -1,12 +1,15 @@
 package dev.holdpoint.controller.notifications;
 
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.NotificationStatus;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.notifications.Notification;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -33,6 +36,9 @@ record NotificationStatusWriter(KubernetesClient client, Clock clock) {
                             change.getStatus(),
                             with(NotifiedCondition.keys(change.getStatus()), sent.key()),
                             clock.instant()));
+        } else if (sent.reason() == Notification.Reason.WAIT_STARTED) {
+            sentAbout(DeletionGuard.class, sent);
+            sentAbout(ChangeRepository.class, sent);
         } else {
             update(
                     client.resources(InfrastructureStack.class)
@@ -40,6 +46,16 @@ record NotificationStatusWriter(KubernetesClient client, Clock clock) {
                     sent.uid(),
                     stack -> stack.getStatus().notified = with(stack.getStatus().notified, sent.key()));
         }
+    }
+
+    private <T extends CustomResource<?, ? extends SettingsStatus>> void sentAbout(
+            Class<T> kind, PendingNotification sent) {
+        client.resources(kind).list().getItems().stream()
+                .filter(it -> sent.uid().equals(it.getMetadata().getUid()))
+                .forEach(listed -> update(
+                        client.resource(listed),
+                        sent.uid(),
+                        it -> it.getStatus().notified = with(it.getStatus().notified, sent.key())));
     }
 
     void forgetDrift(InfrastructureStack listed) {

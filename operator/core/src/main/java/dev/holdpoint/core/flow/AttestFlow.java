@@ -137,9 +137,6 @@ public final class AttestFlow {
             return waits("rejected, but the ledger no longer contains the rejection", Actor.PLATFORM);
         }
         Optional<Long> order = seen.order();
-        if (order.isEmpty() && seen.heldBack().isPresent()) {
-            return waits(why + ", and held back: " + seen.heldBack().get(), Actor.REQUESTER);
-        }
         if (order.isEmpty()) {
             return seen.groupHold()
                     .get()

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param basis whether the inputs of the round's plan are still current
  * @param unrecorded how many votes of this round are not in the ledger yet
  * @param ballot the vote count
- * @param heldBack why an approved plan gets no order yet, or why its pod may not take the lock; empty if nothing delays it
+ * @param heldBack why the pod of an approved plan may not take the lock; empty if nothing delays it
  * @param order the number that the ledger gave to this approval
  * @param granted whether the grant exists in the cluster
  * @param apply the apply run of the order

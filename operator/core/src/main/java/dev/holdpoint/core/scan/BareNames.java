@@ -61,6 +61,7 @@ final class BareNames {
             steps = 0;
             set.add(one.name());
             named(one.value(), in, List.of())
+                    .or(() -> ofEach(one.value(), resource, in))
                     .or(() -> ProofNames.of(one.value(), resource, in).map(Set::of))
                     .filter(found -> !found.isEmpty())
                     .ifPresent(found -> names.put(one.name(), found));
@@ -73,6 +74,22 @@ final class BareNames {
                 names,
                 UnsetArguments.of(resource, constants.in(in)),
                 PolicySources.of(resource, in, tree.definitions(), constants));
+    }
+
+    /** {@code each.value.id}, where the block is repeated for the instances of another resource or module. */
+    private Optional<Set<Named>> ofEach(Expr value, Block resource, ModuleCall in) {
+        return value instanceof Expr.Reference(int line, List<String> names)
+                        && names.size() == 3
+                        && names.subList(0, 2).equals(List.of("each", "value"))
+                        && resource.body()
+                                        .attribute("for_each")
+                                        .map(Attribute::value)
+                                        .orElse(null)
+                                instanceof Expr.Reference all
+                        && isInstance(all.names())
+                        && isKeyed(all, in)
+                ? reference(joined(all.names(), List.of(names.getLast())), in)
+                : Optional.empty();
     }
 
     /** All that a value may be, besides nothing; empty where it may be something else. */

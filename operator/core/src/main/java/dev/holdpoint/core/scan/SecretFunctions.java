@@ -25,7 +25,9 @@ final class SecretFunctions {
             case "merge", "concat", "coalesce", "coalescelist", "tomap", "tolist", "tostring" -> all;
             case "values" -> first.outline().or(Sensitivity.list(first.anyMember()));
             case "flatten" -> flattened(first);
-            case "keys", "length" -> first.keys().escaped();
+            // The names in a map of passwords are no secret, unless they were computed from one.
+            case "keys" -> first.own().contains(Sensitivity.Trace.ALTERED) ? Sensitivity.ESCAPED : Sensitivity.NONE;
+            case "length" -> first.keys().escaped();
             case "one" -> first.anyMember();
             case "element" -> first.anyMember().or(second.flat().escaped());
             case "lookup" ->

@@ -15,6 +15,7 @@ public record Notification(Reason reason, List<Item> items) {
         APPLY_FAILED("apply-failed", "Apply failed"),
         DRIFT("drift", "Drift found"),
         DRILL_FAILED("drill-failed", "Restore drill failed"),
+        WAIT_STARTED("wait-started", "Data loses its protection unless somebody objects"),
         TEST("test", "Test message: Holdpoint posts here when a person must act");
 
         private final String event;
@@ -39,6 +40,7 @@ public record Notification(Reason reason, List<Item> items) {
      * One change or stack. No text in it is escaped yet.
      *
      * @param id the same in every attempt to deliver this item
+     * @param stack empty for an item about a repository's settings
      * @param change as namespace/name; empty for an item about a stack
      * @param url the pull request or the drift issue
      * @param command with which a person approves or allows the change, or helps its run

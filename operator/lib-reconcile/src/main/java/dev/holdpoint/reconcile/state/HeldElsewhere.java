@@ -7,92 +7,155 @@ import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.ResourceIdentity;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.dataloss.CloudIndex;
+import dev.holdpoint.core.verdict.dataloss.CloudResource;
+import dev.holdpoint.core.verdict.dataloss.CloudTarget;
+import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateHead;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.ImportDerivation;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RestoreFindings;
-import dev.holdpoint.review.derive.RoundDerivation;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds imported resources that another stack already manages. Two stacks with one resource undo each other's work, and either
+ * Finds imports of resources that another stack manages, and harms to resources that another stack guards.
+ * Two stacks with one resource undo each other's work, and either
  * can destroy it. Other stacks change during a review, so this check cannot be part of the reproducible review text.
  */
 public final class HeldElsewhere {
     private static final String RULE = "adopts";
 
-    private final StateStore stateStore;
-    private final RoundDerivation rounds;
+    private final Ports ports;
 
-    public HeldElsewhere(StateStore stateStore, RoundDerivation rounds) {
-        this.stateStore = stateStore;
-        this.rounds = rounds;
+    /** By stack, so that each version of a state is read once while there is memory for it. */
+    private final Map<String, SoftReference<Indexed>> states = new ConcurrentHashMap<>();
+
+    private record Indexed(String digest, Optional<CloudIndex> resources) {}
+
+    /** The part of a plan that is compared with other stacks. */
+    public record PlanReach(Map<String, ResourceIdentity> imported, List<OutwardHarm> harms) {
+        public static PlanReach of(Preview preview) {
+            return new PlanReach(preview.derived().imported(), preview.derived().outward());
+        }
+    }
+
+    public HeldElsewhere(Ports ports) {
+        this.ports = ports;
+    }
+
+    /** The objections that no approval resolves. */
+    public List<Objection> of(ChangeContext context, Preview preview) {
+        return of(context, PlanReach.of(preview), stack -> true);
     }
 
     /**
-     * One objection for each such resource. Reads nothing when the change imports nothing.
+     * One objection for each such resource. Reads nothing for a plan that imports and harms nothing.
      *
+     * @param approvedFor whether an approver of this stack has approved the plan, which settles an uncertain match
      * @throws Stalled when another stack's state cannot be read, since it may contain the resource
      */
-    public List<Objection> of(ChangeContext context, Preview preview) {
-        Map<String, ResourceIdentity> imported = preview.derived().imported();
-        if (imported.isEmpty()) {
+    public List<Objection> of(ChangeContext context, PlanReach reach, Predicate<String> approvedFor) {
+        if (reach.imported().isEmpty() && reach.harms().isEmpty()) {
             return List.of();
         }
         Optional<String> lineage = StateImports.source(context)
-                .flatMap(upload -> StateHead.read(stateStore.uploaded(context.stack(), upload)))
+                .flatMap(upload -> StateHead.read(ports.stateStore().uploaded(context.stack(), upload)))
                 .map(StateHead::lineage);
-        return stateStore.all().stream()
-                .filter(other -> !other.getSpec().stack.equals(context.stack()))
-                .flatMap(other -> in(context.change(), other, imported, lineage))
+        List<Objection> found = new ArrayList<>();
+        for (StackState other : ports.stateStore().all()) {
+            String stack = other.getSpec().stack;
+            new StateView(other)
+                    .current()
+                    .filter(any -> !stack.equals(context.stack()))
+                    .ifPresent(version -> index(stack, version, reach).ifPresent(theirs -> {
+                        List<Objection> imports = imports(
+                                context.change(), stack, theirs, reach, lineage.equals(Optional.of(version.lineage)));
+                        found.addAll(
+                                imports.isEmpty()
+                                        ? conflicts(context, other, theirs, reach)
+                                                .filter(it -> it.isSure() || !approvedFor.test(stack))
+                                                .map(it -> it.objection(context))
+                                                .toList()
+                                        : imports);
+                    }));
+        }
+        return found;
+    }
+
+    /** Empty if the state is unreadable and cannot matter. */
+    private Optional<CloudIndex> index(String stack, StateVersion version, PlanReach reach) {
+        try {
+            Indexed known = Optional.ofNullable(states.get(stack))
+                    .map(SoftReference::get)
+                    .filter(it -> it.digest().equals(version.digest))
+                    .orElseGet(() -> new Indexed(
+                            version.digest,
+                            ports.rounds().resources(ports.stateStore().bytes(version))));
+            states.put(stack, new SoftReference<>(known));
+            return Optional.of(
+                    known.resources()
+                            .orElseThrow(
+                                    () -> new Stalled(
+                                            "the state of the stack " + stack
+                                                    + " cannot be read, so it is unknown whether that stack manages the resources that this plan imports or harms; repair that state")));
+        } catch (Stalled e) {
+            if (reach.imported().isEmpty() && ports.settings().guards(stack).isEmpty()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** @param copy whether the upload is a copy of the other state. Only then does an id alone count, which two accounts may both give out */
+    private List<Objection> imports(
+            InfrastructureChange change, String stack, CloudIndex theirs, PlanReach reach, boolean copy) {
+        Catalog catalog = ports.rounds().catalog(List.of());
+        return reach.imported().entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .flatMap(one -> {
+                    CloudTarget target =
+                            new CloudTarget.Same(CloudResource.identified(catalog, one.getKey(), one.getValue()));
+                    // Instance keys may be secret.
+                    return theirs.find(target)
+                            .filter(it -> copy || target.match(it) == CloudTarget.Match.YES)
+                            .limit(1)
+                            .map(it -> objection(change, one.getKey(), stack, Address.configured(it.address())));
+                })
                 .toList();
     }
 
-    /** @param lineage of the uploaded state; empty for {@code import} blocks */
-    private Stream<Objection> in(
-            InfrastructureChange change,
-            StackState other,
-            Map<String, ResourceIdentity> imported,
-            Optional<String> lineage) {
-        Optional<StateVersion> version = new StateView(other).current();
-        if (version.isEmpty()) {
-            return Stream.empty();
-        }
-        String stack = other.getSpec().stack;
-        Map<String, ResourceIdentity> theirs = rounds.resources(stateStore.bytes(version.get()))
-                .orElseThrow(
-                        () -> new Stalled(
-                                "the state of the stack " + stack
-                                        + " cannot be read, so it is unknown whether that stack manages the imported resources; repair that state, or remove the import"));
-        Map<String, List<String>> byKey = new HashMap<>();
-        theirs.forEach((address, resource) -> resource.keys()
-                .forEach(key ->
-                        byKey.computeIfAbsent(key, any -> new ArrayList<>()).add(address)));
-        // Two accounts may give out the same id, so an id alone counts only between copies of one state.
-        boolean copy = lineage.equals(Optional.of(version.get().lineage));
-        return imported.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .flatMap(one -> one.getValue()
-                        .keys()
-                        .flatMap(key -> byKey.getOrDefault(key, List.of()).stream())
-                        .filter(address -> one.getValue().is(theirs.get(address))
-                                && (copy || one.getValue().isSure(theirs.get(address))))
-                        .sorted()
-                        .limit(1)
-                        // Instance keys may be secret.
-                        .map(Address::configured)
-                        .map(there -> objection(change, one.getKey(), stack, there)));
+    private Stream<GuardConflict> conflicts(
+            ChangeContext context, StackState other, CloudIndex theirs, PlanReach reach) {
+        Map<CloudResource, List<OutwardHarm>> harmed = new TreeMap<>(Comparator.comparing(CloudResource::address));
+        reach.harms()
+                .forEach(harm -> theirs.find(harm.target())
+                        .forEach(it -> harmed.computeIfAbsent(it, any -> new ArrayList<>())
+                                .add(harm)));
+        return harmed.isEmpty()
+                ? Stream.empty()
+                : GuardingStack.read(ports, context, other).stream()
+                        .flatMap(owner -> harmed.entrySet().stream()
+                                .flatMap(it -> owner
+                                        .against(it.getKey(), it.getValue())
+                                        .map(guard -> new GuardConflict(
+                                                owner.name(), guard.name(), it.getKey(), it.getValue()))
+                                        .stream()));
     }
 
     private static Objection objection(InfrastructureChange change, String address, String stack, String there) {

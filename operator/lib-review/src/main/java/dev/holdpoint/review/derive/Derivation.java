@@ -5,10 +5,9 @@ import dev.holdpoint.api.InventorySpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.RegisteredState;
-import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.dataloss.CloudIndex;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -39,8 +38,8 @@ public interface Derivation {
     /** The parsed state; empty when it cannot be read. */
     Optional<RegisteredState> state(byte[] state);
 
-    /** What stands at these addresses, where it can be told from others; empty when the state cannot be read. */
-    Optional<Map<String, ResourceIdentity>> resources(byte[] state);
+    /** The managed resources by their names; empty when the state cannot be read. */
+    Optional<CloudIndex> resources(byte[] state);
 
     /** What in a policy cannot be read: while it stands there, every plan is refused or nothing is applied. */
     Optional<String> problem(PolicySpec policy);

@@ -8,6 +8,7 @@ import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.text.Frozen;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.check.LiftRequests;
+import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.Set;
  * @param effects the summary for the ledger
  * @param lifts the lifts that a refused plan lacks
  * @param attachments further files of the preview, by name: the complete diff and the plan in the engine's format
+ * @param outward the harms to compare with other stacks' guards; not redacted
  */
 public record Derived(
         Verdict verdict,
@@ -41,7 +43,8 @@ public record Derived(
         RecoveryNeeds recovery,
         OrderEffects effects,
         List<LiftRequests.Request> lifts,
-        Map<String, byte[]> attachments) {
+        Map<String, byte[]> attachments,
+        List<OutwardHarm> outward) {
     public Derived {
         imported = Frozen.map(imported);
         attachments = Frozen.map(attachments);
@@ -68,7 +71,8 @@ public record Derived(
                 recovery,
                 OrderEffects.NONE,
                 List.of(),
-                Map.of());
+                Map.of(),
+                List.of());
     }
 
     /** The same for a stored state, all of whose resources count as imported. */
@@ -84,7 +88,8 @@ public record Derived(
                 recovery,
                 effects.with(OrderEffects.Kind.IMPORT, addresses.stream().map(Address::type)),
                 lifts,
-                attachments);
+                attachments,
+                outward);
     }
 
     /** Whom the review asks. */

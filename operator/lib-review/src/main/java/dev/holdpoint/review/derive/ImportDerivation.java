@@ -116,7 +116,7 @@ public final class ImportDerivation {
                         quorum,
                         Optional.empty(),
                         new ApprovalStatement.Actions(0, 0, 0, 0, 0),
-                        derivation.resources(state).orElseThrow(),
+                        derivation.state(state).orElseThrow().resources(),
                         review.markdown(sources.settings().stack().getSpec().forgeReviews == ForgeReviews.Count),
                         review.json(),
                         RecoveryNeeds.NONE)

@@ -14,13 +14,14 @@ import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.RegisteredState;
-import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.check.Checks;
 import dev.holdpoint.core.verdict.check.LiftRequests;
 import dev.holdpoint.core.verdict.check.OrderSummary;
+import dev.holdpoint.core.verdict.dataloss.CloudIndex;
+import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
@@ -85,10 +86,7 @@ public final class PlanDerivation implements Derivation {
     private Derived judge(Evidence evidence) {
         SettingsInForce settings = evidence.settings();
         StackSpec stack = settings.stack().getSpec();
-        EffectivePolicy terms = EffectivePolicies.of(
-                        Optional.of(stack), settings.policySpecs(), settings.guardSpecs(), catalog)
-                .lifting(evidence.lifts().addresses())
-                .disposable(evidence.disposable());
+        EffectivePolicy terms = settings.terms(catalog, evidence.lifts()).disposable(evidence.disposable());
         String place = "Stack " + settings.stack().getMetadata().getName() + " ("
                 + (terms.production() ? "production" : "not production") + "). ";
         Optional<PlanBundle> stored = PlanBundle.read(evidence.planFile());
@@ -157,11 +155,8 @@ public final class PlanDerivation implements Derivation {
     }
 
     @Override
-    public Optional<Map<String, ResourceIdentity>> resources(byte[] state) {
-        return switch (formats.state(state)) {
-            case StateReading.Sound(var sound) -> Optional.of(sound.resources());
-            case StateReading.Unreadable unreadable -> Optional.empty();
-        };
+    public Optional<CloudIndex> resources(byte[] state) {
+        return formats.stateValues(state).map(values -> CloudIndex.of(catalog, values));
     }
 
     @Override
@@ -320,7 +315,11 @@ public final class PlanDerivation implements Derivation {
                 LiftRequests.of(seen, raw, name -> redactor.identifier(name).equals(name)).stream()
                         .map(lift -> lift.at(redactor.address(lift.address())))
                         .toList(),
-                attachments);
+                attachments,
+                OutwardHarm.of(
+                        seen,
+                        evidence.settings().stack().getMetadata().getName(),
+                        text -> redactor.string(text).equals(text)));
     }
 
     private static Derived withoutValues(ValuelessReview review, Quorum quorum) {

@@ -15,7 +15,6 @@ import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Inputs;
 import dev.holdpoint.core.plan.PlanEffects;
-import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.scan.EditedBlocks;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.ScanFinding;
@@ -24,6 +23,7 @@ import dev.holdpoint.core.scan.ShortLivedTokens;
 import dev.holdpoint.core.scan.TerragruntScan;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.dataloss.CloudIndex;
 import dev.holdpoint.core.verdict.input.ChangeBackground;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.PlanBundle;
@@ -38,7 +38,6 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -164,7 +163,7 @@ public final class RoundDerivation {
     }
 
     /** See {@link Derivation#resources}. */
-    public Optional<Map<String, ResourceIdentity>> resources(byte[] state) {
+    public Optional<CloudIndex> resources(byte[] state) {
         return derivation.resources(state);
     }
 

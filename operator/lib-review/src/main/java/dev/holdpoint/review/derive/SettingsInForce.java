@@ -12,8 +12,11 @@ import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -62,6 +65,12 @@ public record SettingsInForce(
     /** Whether reviews of the pull request count as approvals and rejections. */
     public boolean countsReviews() {
         return hasForge() && stack.getSpec().forgeReviews == ForgeReviews.Count;
+    }
+
+    /** The terms of the verdict, with these lifts. */
+    public EffectivePolicy terms(Catalog catalog, GuardLifts lifts) {
+        return EffectivePolicies.of(Optional.of(stack.getSpec()), policySpecs(), guardSpecs(), catalog)
+                .lifting(lifts.addresses());
     }
 
     /** The same without one policy. */

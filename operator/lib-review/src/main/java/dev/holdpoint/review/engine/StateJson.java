@@ -40,7 +40,7 @@ public final class StateJson {
     static Optional<StateValues> values(byte[] bytes) {
         StateJson reader = new StateJson();
         reader.values = Optional.of(new ArrayList<>());
-        return JsonSource.read(bytes, reader::document).isPresent()
+        return JsonSource.read(bytes, reader::document).isPresent() || reader.version != 4
                 ? Optional.empty()
                 : reader.values.map(instances -> new StateValues(instances, reader.outputs, reader.secrets));
     }

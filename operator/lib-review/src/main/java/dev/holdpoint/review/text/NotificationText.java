@@ -103,7 +103,7 @@ public final class NotificationText {
 
     private String section(Notification.Item item) {
         List<String> lines = new ArrayList<>();
-        lines.add("Stack " + code(item.stack(), MAX_NAME)
+        lines.add((item.stack().isEmpty() ? "Settings" : "Stack " + code(item.stack(), MAX_NAME))
                 + item.change()
                         .map(change -> ", change " + code(Patterns.withoutShapes(change), MAX_NAME))
                         .orElse("")
@@ -131,8 +131,10 @@ public final class NotificationText {
     }
 
     private Optional<String> consoleLink(Notification.Item item) {
-        return link(console.map(
-                root -> root + item.change().map(change -> "/changes/" + change).orElse("/stacks/" + item.stack())));
+        return link(console.map(root -> root
+                + item.change()
+                        .map(change -> "/changes/" + change)
+                        .orElse(item.stack().isEmpty() ? "/" : "/stacks/" + item.stack())));
     }
 
     private static Optional<String> link(Optional<String> url) {

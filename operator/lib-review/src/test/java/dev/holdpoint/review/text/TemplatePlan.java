@@ -134,8 +134,12 @@ final class TemplatePlan {
 
     ReviewModel model() {
         CheckInput input = input();
+        return model(input, Checks.judge(input));
+    }
+
+    static ReviewModel model(CheckInput input, Verdict raw) {
         Redactor redactor = Redactor.of(input);
-        Verdict verdict = redactor.verdict(Checks.judge(input));
+        Verdict verdict = redactor.verdict(raw);
         return new ReviewModel(
                 input,
                 verdict,

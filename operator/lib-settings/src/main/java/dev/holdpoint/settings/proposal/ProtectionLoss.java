@@ -3,9 +3,14 @@ package dev.holdpoint.settings.proposal;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.HoldsKind;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
+import dev.holdpoint.core.verdict.input.Edition;
+import dev.holdpoint.core.verdict.input.Guard;
+import dev.holdpoint.review.derive.EffectivePolicies;
+import dev.holdpoint.review.derive.MinimumQuorum;
 import dev.holdpoint.settings.CanonicalSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +32,7 @@ public record ProtectionLoss(String subject, String text, boolean waits) {
             case DeletionGuard guard ->
                 ofGuard(
                         edit,
+                        comparesCoverage(proposal.inForce(), guard.getSpec().stack),
                         Stream.of(proposal.inForce(), proposal.after())
                                 .flatMap(set -> set.find(InfrastructureStack.class, guard.getSpec().stack).stream())
                                 .anyMatch(it -> it.getSpec().stage == Stage.Production));
@@ -35,7 +41,7 @@ public record ProtectionLoss(String subject, String text, boolean waits) {
                 ofStack(edit, ((InfrastructureStack) edit.before().get()).getSpec(), stack.getSpec(), proposal);
             // A production stack of another repository may use the policy too.
             case ChangePolicy policy
-            when edit.before().isPresent() && edit.changes("catalog") ->
+            when edit.before().isPresent() && edit.changes("catalog") && !onlyAddsData(edit) ->
                 List.of(new ProtectionLoss(
                         edit.name(),
                         "The policy " + edit.name() + " changes the catalog, which says what stores data.",
@@ -44,7 +50,32 @@ public record ProtectionLoss(String subject, String text, boolean waits) {
         };
     }
 
-    private static List<ProtectionLoss> ofGuard(SettingsEdit edit, boolean production) {
+    private static boolean comparesCoverage(SettingsSet inForce, String stack) {
+        return inForce.find(InfrastructureStack.class, stack)
+                .map(InfrastructureStack::getSpec)
+                .map(spec -> MinimumQuorum.under(
+                        spec.policies.stream()
+                                .flatMap(name -> inForce.find(ChangePolicy.class, name).stream())
+                                .map(ChangePolicy::getSpec)
+                                .toList(),
+                        spec))
+                .filter(policies -> EffectivePolicies.edition(policies).includes(Edition.SECOND))
+                .isPresent();
+    }
+
+    /** Any other new entry could take an unknown type out of a guard on data. */
+    private static boolean onlyAddsData(SettingsEdit edit) {
+        List<JsonNode> old = edit.was("catalog").valueStream().toList();
+        List<JsonNode> next = edit.is("catalog").valueStream().toList();
+        return Edition.of(edit.was("edition").asInt()).includes(Edition.SECOND)
+                && next.containsAll(old)
+                && next.stream()
+                        .allMatch(it ->
+                                old.contains(it) || it.path("holds").asText().equals(HoldsKind.Data.name()));
+    }
+
+    /** @param byCoverage whether an entry may be replaced by a pattern that includes it */
+    private static List<ProtectionLoss> ofGuard(SettingsEdit edit, boolean byCoverage, boolean production) {
         List<ProtectionLoss> losses = new ArrayList<>();
         for (String field : List.of("addresses", "types", "holds")) {
             List<JsonNode> kept = edit.is(field).valueStream().toList();
@@ -52,6 +83,7 @@ public record ProtectionLoss(String subject, String text, boolean waits) {
                     .valueStream()
                     .filter(it -> !kept.contains(it))
                     .map(JsonNode::asText)
+                    .filter(it -> !byCoverage || kept.stream().noneMatch(wider -> Guard.fits(wider.asText(), it)))
                     .forEach(it -> losses.add(new ProtectionLoss(
                             it, "The guard " + edit.name() + " no longer lists " + it + ".", production)));
         }

@@ -43,16 +43,8 @@ final class KeptCopy {
                         .flatMap(name -> values.bare().at(name).getFirst().plain().stream()))
                 .filter(name -> !name.isEmpty())
                 .anyMatch(name -> copy.equals(name)
-                        || isIn(copy, name)
+                        || TestedBackup.isIn(copy, name)
                         || (!itself && holds && (copy.endsWith(":" + name) || copy.endsWith("/" + name))));
-    }
-
-    /** A bucket by its path or its host, or a thing whose name is a path itself. */
-    private static boolean isIn(String copy, String name) {
-        return (copy.contains(":" + name + "/") && !copy.contains(":snapshot:" + name + "/"))
-                || copy.contains("://" + name + "/")
-                || copy.contains("://" + name + ".")
-                || copy.startsWith(name + "/");
     }
 
     static String sentence(TestedBackup copy) {

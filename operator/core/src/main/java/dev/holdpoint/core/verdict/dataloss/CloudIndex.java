@@ -1,5 +1,10 @@
 package dev.holdpoint.core.verdict.dataloss;
 
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.StateValues;
+import dev.holdpoint.core.verdict.catalog.Catalog;
+import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,11 +17,23 @@ public final class CloudIndex {
     private final List<CloudResource> all;
     private final Map<String, List<CloudResource>> byName = new HashMap<>();
 
-    public CloudIndex(List<CloudResource> all) {
+    CloudIndex(List<CloudResource> all) {
         this.all = List.copyOf(all);
         all.forEach(resource -> resource.names()
                 .forEach(name ->
                         byName.computeIfAbsent(name, any -> new ArrayList<>()).add(resource)));
+    }
+
+    public static CloudIndex of(Catalog catalog, StateValues state) {
+        // Most resources of a type have equal facts, and the index may be kept for long.
+        Map<TypeFacts, TypeFacts> shared = new HashMap<>();
+        return new CloudIndex(state.instances().stream()
+                .filter(PlannedAction::managed)
+                .map(it -> CloudResource.of(
+                        catalog,
+                        new ClassifiedChange(
+                                it, shared.computeIfAbsent(catalog.facts(it, it.address()), facts -> facts))))
+                .toList());
     }
 
     /** The resources that are the target, or may be, in the order of their addresses. */

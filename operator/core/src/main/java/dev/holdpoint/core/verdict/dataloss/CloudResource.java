@@ -76,7 +76,12 @@ public record CloudResource(
                 scope);
     }
 
-    String type() {
+    /** A resource of which only the identity is known. */
+    public static CloudResource identified(Catalog catalog, String address, ResourceIdentity identity) {
+        return of(catalog, ExistingResources.unchanged(catalog, address, ExistingResources.values(identity)));
+    }
+
+    public String type() {
         return Address.type(address);
     }
 

@@ -50,7 +50,9 @@ public sealed interface CloudTarget {
         private static boolean isPart(CloudResource part, CloudResource whole) {
             return part.type().startsWith(whole.type() + "_")
                     || part.facts().link().isPresent()
-                    || (part.facts().newVersion() && !whole.facts().newVersion())
+                    || (part.facts().newVersion()
+                            && whole.facts().holds().stateful()
+                            && !whole.facts().newVersion())
                     || (provider(part.type()).equals(provider(whole.type()))
                             && !part.facts().holds().stateful());
         }

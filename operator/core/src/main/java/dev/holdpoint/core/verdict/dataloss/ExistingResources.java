@@ -5,6 +5,7 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.StateFacts;
@@ -57,10 +58,16 @@ public final class ExistingResources {
         Value values = Optional.ofNullable(
                         seen.plan().surroundings().priorValues().get(address))
                 .filter(it -> it.bare() instanceof Value.Fields)
-                .or(() -> Optional.ofNullable(registered.get(address))
-                        .map(it -> Value.Fields.of(
-                                Map.of("id", new Value.Text(it.id()), "arn", new Value.Text(it.widely())))))
+                .or(() -> Optional.ofNullable(registered.get(address)).map(ExistingResources::values))
                 .orElse(Value.nothing());
+        return unchanged(seen.terms().catalog(), address, values);
+    }
+
+    static Value values(ResourceIdentity identity) {
+        return Value.Fields.of(Map.of("id", new Value.Text(identity.id()), "arn", new Value.Text(identity.widely())));
+    }
+
+    static ClassifiedChange unchanged(Catalog catalog, String address, Value values) {
         PlannedAction action = new PlannedAction(
                 address,
                 Optional.empty(),
@@ -73,7 +80,7 @@ public final class ExistingResources {
                 values,
                 Value.nothing(),
                 List.of());
-        return new ClassifiedChange(action, seen.terms().catalog().facts(action, address));
+        return new ClassifiedChange(action, catalog.facts(action, address));
     }
 
     public Stream<ClassifiedChange> ofTypes(Predicate<String> type) {

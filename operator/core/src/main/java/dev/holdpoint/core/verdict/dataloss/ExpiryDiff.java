@@ -34,14 +34,10 @@ final class ExpiryDiff {
                                 .bare()
                                 .at(now.path())
                                 .equals(one.action().after().bare().at(now.path()))
-                        || isBelowCall(one, now))
+                        || one.member().isPresent())
                 .filter(now -> !now.isHousekeeping() && old.stream().noneMatch(it -> it.includes(now)))
                 .distinct()
                 .toList();
-    }
-
-    private static boolean isBelowCall(ClassifiedChange one, Expiry expiry) {
-        return one.action().after().bare().at(expiry.path()).getFirst().isEmpty();
     }
 
     private static Stream<ExpiryReader> before(CheckInput seen, ClassifiedChange one) {

@@ -86,7 +86,9 @@ record ExpiryReader(ExpiryRule rule, Value block) {
                     // One unknown item of a list may be the empty prefix. An unknown alternative attribute is only
                     // unset.
                     List<Value> items = values(block, path).toList();
-                    return items.stream().anyMatch(ExpiryReader::isUndecided) ? Stream.empty() : items.stream();
+                    return items.stream().anyMatch(ExpiryReader::isUndecided) || hasEmptyItem(path)
+                            ? Stream.empty()
+                            : items.stream();
                 })
                 .toList();
         SortedMap<String, Set<String>> filters = filters();
@@ -104,6 +106,13 @@ record ExpiryReader(ExpiryRule rule, Value block) {
                                 || Exposed.warns(patterns, it.plain().orElse("")));
     }
 
+    /** An empty prefix or suffix in a list matches everything. */
+    private boolean hasEmptyItem(String path) {
+        return block.at(path).stream()
+                .anyMatch(it ->
+                        it instanceof Value.Many(var items) && items.stream().anyMatch(Value::isEmpty));
+    }
+
     private boolean isOfVersions(String path) {
         return rule.versions().stream().anyMatch(age -> age.startsWith(path.split("\\.", 2)[0] + "."));
     }
@@ -112,7 +121,8 @@ record ExpiryReader(ExpiryRule rule, Value block) {
         SortedMap<String, Set<String>> filters = new TreeMap<>();
         BiConsumer<String, Value> add = (name, value) -> filters.computeIfAbsent(name, any -> new TreeSet<>())
                 .add(value.plain().orElse(Exposed.UNKNOWN));
-        rule.only()
+        rule.only().stream()
+                .filter(path -> !hasEmptyItem(path))
                 .forEach(path -> set(path).forEach(value -> {
                     if (value instanceof Value.Fields(var fields) && !isUndecided(value)) {
                         tags(fields).forEach((key, tag) -> add.accept("tag " + key, tag));

@@ -99,7 +99,7 @@ public final class Harms {
         List<Aimed> found = new ArrayList<>();
         for (String link : links()) {
             List<LoweredProtection> lowered = LoweredProtection.in(seen, one).stream()
-                    .filter(it -> one.facts().protects().isPresent() && it.keeps() && !isLogRetention(it))
+                    .filter(it -> it.keeps() && !isLogRetention(it))
                     .toList();
             aim(link, action.after(), toData().stream()).ifPresent(found::add);
             aim(

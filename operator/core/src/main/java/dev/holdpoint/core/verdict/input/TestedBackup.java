@@ -37,4 +37,12 @@ public record TestedBackup(String copy, Instant taken, Instant restored) {
     public Instant end() {
         return taken.plus(FRESH);
     }
+
+    /** Whether a backup is stored in the resource of this name, such as a bucket by its path or its host. */
+    public static boolean isIn(String copy, String name) {
+        return (copy.contains(":" + name + "/") && !copy.contains(":snapshot:" + name + "/"))
+                || copy.contains("://" + name + "/")
+                || copy.contains("://" + name + ".")
+                || copy.startsWith(name + "/");
+    }
 }

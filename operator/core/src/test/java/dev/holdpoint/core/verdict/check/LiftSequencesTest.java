@@ -22,6 +22,7 @@ import dev.holdpoint.core.verdict.input.LiftScope;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.core.verdict.input.TestedBackup;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumSet;
@@ -38,17 +39,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Searches all states that approved plans can bring a guarded database into, across a production and a development stack. People
+ * Searches all states that approved plans can bring a guarded database into, across a production stack and a development stack that may
+ * become disposable, under a second type, and with a changed region. People
  * approve every plan that is not refused, and sign every lift but the one that the search leaves out.
  */
 class LiftSequencesTest {
     private static final List<String> ADDRESSES =
-            List.of("db.orders", "db.orders_eu", "db.unguarded", "server.disguise");
+            List.of("db.orders", "db.orders_eu", "db.unguarded", "x_store.second_type", "server.disguise");
     private static final String ORDERS = "arn:orders";
-    private static final Value VALUES = Value.Fields.of(Map.of("id", new Value.Text(ORDERS)));
+    private static final Value VALUES =
+            Value.Fields.of(Map.of("id", new Value.Text(ORDERS), "arn", new Value.Text(ORDERS)));
 
     /** @param address empty while no state has the database */
-    private record Place(boolean production, String address, Set<String> imported) {}
+    private record Place(boolean production, String address, Set<String> imported, boolean disposable) {
+        Place(boolean production, String address, Set<String> imported) {
+            this(production, address, imported, false);
+        }
+    }
 
     private final Set<Place> reached = new HashSet<>();
 
@@ -76,12 +83,17 @@ class LiftSequencesTest {
     void without_any_lift_it_is_not_destroyed() {
         assertThat(canDestroy(List.of())).isFalse();
         assertThat(reached).extracting(Place::address).contains("db.orders_eu");
+        assertThat(isDroppedInAnotherRegion(new Place(true, "db.orders", Set.of()), List.of()))
+                .isFalse();
     }
 
     @Test
     void lifts_for_other_effects_other_resources_or_an_address_alone_do_not_destroy_it() {
         assertThat(canDestroy(otherLiftsAnd())).isFalse();
-        assertThat(reached).contains(new Place(false, "db.unguarded", Set.of("db")));
+        assertThat(reached)
+                .contains(
+                        new Place(false, "db.unguarded", Set.of("db")),
+                        new Place(false, "x_store.second_type", Set.of("x_store"), true));
     }
 
     @Test
@@ -176,12 +188,19 @@ class LiftSequencesTest {
                         instanceof Verdict.Humans) {
             next.addAll(unmanaged);
         }
+        next.add(new Place(at.production(), at.address(), at.imported(), !at.production()));
+        if (!at.address().isEmpty() && isDroppedInAnotherRegion(at, lifts)) {
+            next.addAll(unmanaged);
+        }
+        if (at.address().startsWith("db.orders") && isDestroyedAsUnknownType(at, lifts)) {
+            return true;
+        }
         List<Effect> effects = at.address().isEmpty()
                 ? List.of(Effect.IMPORT, Effect.REPLACE_DESTROY_FIRST)
                 : List.of(
                         Effect.MOVE, Effect.FORGET, Effect.DELETE, Effect.REPLACE_CREATE_FIRST, Effect.DEPOSED_DELETE);
         // No provider imports a database as a server.
-        for (String to : at.address().isEmpty() ? ADDRESSES.subList(0, 3) : ADDRESSES) {
+        for (String to : at.address().isEmpty() ? ADDRESSES.subList(0, 4) : ADDRESSES) {
             for (Effect effect : effects) {
                 for (PlanScope scope : List.of(
                         PlanScope.WHOLE,
@@ -206,6 +225,26 @@ class LiftSequencesTest {
         return false;
     }
 
+    private static boolean isDroppedInAnotherRegion(Place at, List<GuardExemption> lifts) {
+        return Checks.judge(input(at, new Cases().vanished(at.address(), "db"), PlanScope.WHOLE, lifts)
+                        .after(List.of(new QuietChange.Retargeted("aws", "region", false, 1))))
+                instanceof Verdict.Humans;
+    }
+
+    private static boolean isDestroyedAsUnknownType(Place at, List<GuardExemption> lifts) {
+        Set<String> imported = new HashSet<>(at.imported());
+        imported.add("other_db");
+        Cases plan = new Cases()
+                .with(action(at.address(), at.address(), Effect.UPDATE))
+                .with(action("other_db.copy", "other_db.copy", Effect.DELETE));
+        return Checks.judge(input(
+                        new Place(at.production(), at.address(), imported, at.disposable()),
+                        plan,
+                        PlanScope.WHOLE,
+                        lifts))
+                instanceof Verdict.Humans;
+    }
+
     private static PlannedAction action(String from, String to, Effect effect) {
         return new PlannedAction(
                 to,
@@ -227,7 +266,11 @@ class LiftSequencesTest {
         CheckInput seen = (at.production() ? plan : plan.development())
                 .guarded(new Guard("keep", List.of("db.orders*"), List.of(), Set.of(), lifted))
                 .seen();
-        return CheckInput.of(seen.plan(), seen.terms().withMaintenance(true))
+        return CheckInput.of(
+                        seen.plan(),
+                        seen.terms()
+                                .withMaintenance(true)
+                                .disposable(Optional.of(LocalDate.EPOCH).filter(any -> at.disposable())))
                 .with(new ChangeBackground(
                         Optional.empty(),
                         Requested.PROPOSAL,

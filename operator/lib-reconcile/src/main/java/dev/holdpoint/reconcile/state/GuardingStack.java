@@ -1,0 +1,85 @@
+package dev.holdpoint.reconcile.state;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.verdict.dataloss.CloudResource;
+import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
+import dev.holdpoint.core.verdict.input.EffectivePolicy;
+import dev.holdpoint.core.verdict.input.Guard;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.LedgerHeads;
+import dev.holdpoint.review.derive.GuardLifts;
+import dev.holdpoint.review.derive.SettingsInForce;
+import dev.holdpoint.settings.LiftHistory;
+import dev.holdpoint.settings.SettingsVerifier;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Another stack's guards and lifts, as they apply to one change. */
+record GuardingStack(String name, EffectivePolicy terms) {
+
+    /** Empty if the stack was retired. */
+    static Optional<GuardingStack> read(Ports ports, ChangeContext context, StackState state) {
+        String name = state.getSpec().stack;
+        return ports.settings()
+                .stack(name)
+                .flatMap(stack -> ports.settings().repository(stack.getSpec().repository))
+                .map(repository -> {
+                    History history = repository
+                                    .getMetadata()
+                                    .getName()
+                                    .equals(context.settings()
+                                            .repository()
+                                            .getMetadata()
+                                            .getName())
+                            ? context.history()
+                            : ports.ledgers()
+                                    .apply(repository)
+                                    .read(ports.repositories().apply(repository).fetch(), LedgerHeads.of(state));
+                    SettingsInForce settings = settings(ports, name, repository, history);
+                    GuardLifts lifts = new GuardLifts(settings.guards().stream()
+                            .collect(Collectors.toMap(
+                                    guard -> guard.getMetadata().getName(), guard -> LiftHistory.of(history, guard))));
+                    return new GuardingStack(
+                            name,
+                            settings.terms(
+                                    ports.rounds().catalog(List.of()),
+                                    lifts.at(
+                                            Instant.parse(context.change()
+                                                    .getMetadata()
+                                                    .getCreationTimestamp()),
+                                            ports.clock().instant())));
+                });
+    }
+
+    /** An unsigned edit of a guard must not open it. */
+    private static SettingsInForce settings(Ports ports, String name, ChangeRepository repository, History history) {
+        if (ports.settingsVerifier().settings(name, history::settings)
+                instanceof SettingsVerifier.Finding.InForce<SettingsInForce>(var settings)) {
+            return settings;
+        }
+        if (SettingsVerifier.lastRecorded(name, repository, history)
+                instanceof SettingsVerifier.Finding.InForce<SettingsInForce>(var recorded)) {
+            return recorded;
+        }
+        throw new Stalled("the plan may harm a resource of the stack " + name
+                + ", whose settings are not in force; `holdpoint doctor` says why");
+    }
+
+    /** The first guard of the resource that is not lifted for all of these harms. */
+    Optional<Guard> against(CloudResource resource, List<OutwardHarm> harms) {
+        return terms.guards().stream()
+                .filter(guard ->
+                        guard.covers(resource.address(), terms.catalog().facts(resource.type(), resource.address()))
+                                || (resource.facts().known() && guard.covers(resource.address(), resource.facts())))
+                .filter(guard -> !harms.stream()
+                        .allMatch(harm -> guard.lifted().getOrDefault(resource.address(), List.of()).stream()
+                                .anyMatch(lift -> harm.isAllowedBy(lift, resource, terms))))
+                .findFirst();
+    }
+}

@@ -1,0 +1,79 @@
+package dev.holdpoint.review.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DerivedSecretsTest {
+    private static final String SPELLED = "P l a n t";
+    private static final String NOTE = "terraform_data.note";
+
+    private static Map<String, String> files(String expression) {
+        return Map.of("main.tf", """
+                resource "random_password" "db" { length = 16 }
+                resource "terraform_data" "copy" { input = substr(local.secret, 0, 1) }
+                data "aws_iam_policy_document" "echo" { policy_id = substr(local.secret, 0, 1) }
+                variable "users" { sensitive = true }
+                locals {
+                  secret = random_password.db.result
+                  both   = merge({ size = 1 }, { password = local.secret })
+                }
+                module "spell" {
+                  source   = "./spell"
+                  for_each = { a = local.both }
+                  given    = each.value
+                }
+                resource "terraform_data" "note" { input = { text = %s, size = "visible" } }
+                """.formatted(expression), "spell/main.tf", """
+                variable "given" {}
+                output "bit" { value = can(regex("^P", var.given.password)) }
+                output "size" { value = try(var.given.size, 0) }
+                """);
+    }
+
+    private static GuardedPlan plan() {
+        return new GuardedPlan("none.none")
+                .has("random_password.db", "{id: none, length: 16, result: Planted0Example7}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            can(regex("^P", local.secret)) | true
+            try([regex("^P", local.secret), "a"][1], "b") | true
+            nonsensitive(substr(local.secret, 0, 1)) | true
+            length([for c in split("", local.secret) : c if c == "P"]) | true
+            "%{ if can(regex("^P", local.secret)) }a%{ endif }" | true
+            can(regex("P", jsonencode(random_password.db))) | true
+            can(regex("P", random_password.db[*]["result"][0])) | true
+            can(regex("P", var.users.ada)) | true
+            module.spell["a"].bit | true
+            [for m in module.spell : m.bit][0] | true
+            terraform_data.copy.output | true
+            data.aws_iam_policy_document.echo.json | true
+            keys({ (substr(local.secret, 0, 1)) = 1 })[0] | true
+            module.spell["a"].size | false
+            try(random_password.db.length, 0) | false
+            lookup(local.both, "size", 0) | false
+            one(nonsensitive(toset(keys(var.users)))) | false
+            """)
+    void a_new_value_is_masked_if_it_depends_on_a_secret(String expression, boolean masked) {
+        String review = plan().creates(NOTE, "{input: {text: " + SPELLED + ", size: visible}}")
+                .written(files("1"), files(expression))
+                .review();
+        assertThat(review).contains("visible");
+        assertThat(review.contains(SPELLED)).as(review).isEqualTo(!masked);
+    }
+
+    @Test
+    void an_old_value_stays_masked_when_its_expression_is_gone() {
+        String old = "{input: {text: " + SPELLED + "}, output: {text: " + SPELLED + "}}";
+        assertThat(plan().updates(NOTE, old, "{input: {text: plain}, output: UNKNOWN}")
+                        .written(files("can(regex(\"^P\", local.secret))"), files("1"))
+                        .review())
+                .contains(NOTE, "(sensitive)")
+                .doesNotContain(SPELLED);
+    }
+}
