@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -64,7 +65,7 @@ public final class Adoption {
     }
 
     /** The stacks of a checkout before any is written. */
-    public record Preview(AdoptReport report, List<DraftedStack> drafts) {}
+    public record Preview(AdoptReport report, List<DraftedStack> drafts, Map<String, String> staging) {}
 
     /**
      * @param text the stack's file
@@ -78,7 +79,9 @@ public final class Adoption {
             Set<String> resourceTypes,
             List<LocalValues.Value> localValues,
             Optional<Path> localState,
-            Optional<GuardSpec> guard) {}
+            Optional<GuardSpec> guard,
+            Optional<String> stateAddress,
+            Set<String> remoteStates) {}
 
     /**
      * Like {@link #run}, but writes nothing. Stacks that {@code out} already has keep their names.
@@ -93,9 +96,12 @@ public final class Adoption {
             List<String> notes,
             String heading,
             BiConsumer<StackSpec, Optional<String>> adjust,
-            CloudUse.Identities identities) {
+            CloudUse.Identities identities,
+            BiPredicate<String, StackSpec> mayBeStaging) {
         Adoption adoption = new Adoption(index, notes);
-        List<DraftedStack> drafts = adoption.drafts(options, new StackFiles(out), adjust, identities).stream()
+        List<StackDraft> all = adoption.drafts(options, new StackFiles(out), adjust, identities);
+        Map<String, String> staging = StagingPairs.connect(all, mayBeStaging);
+        List<DraftedStack> drafts = all.stream()
                 .map(draft -> new DraftedStack(
                         reported(draft, draft.name + ".yaml"),
                         draft.spec,
@@ -103,10 +109,12 @@ public final class Adoption {
                         draft.resourceTypes,
                         draft.localValues,
                         draft.localState.map(LocalState::file),
-                        draft.guard))
+                        draft.guard,
+                        draft.stateAddress,
+                        draft.remoteStates))
                 .toList();
         return new Preview(
-                adoption.report(drafts.stream().map(DraftedStack::stack).toList()), drafts);
+                adoption.report(drafts.stream().map(DraftedStack::stack).toList()), drafts, staging);
     }
 
     private List<StackDraft> drafts(

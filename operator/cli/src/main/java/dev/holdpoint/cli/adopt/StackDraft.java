@@ -40,6 +40,15 @@ final class StackDraft {
     /** The types of the managed resources in the modules that were read. */
     final Set<String> resourceTypes = new TreeSet<>();
 
+    /** The repository's files that it reads, with links resolved. */
+    final Set<String> inputs = new TreeSet<>();
+
+    /** The sources of its modules from outside the repository. */
+    final Set<String> moduleSources = new TreeSet<>();
+
+    /** Whether it has a committed lock file, or needs no provider. */
+    boolean providersLocked;
+
     /** The variables that get their value from a file outside Git. */
     final Set<String> localVariables = new TreeSet<>();
 

@@ -15,6 +15,7 @@ import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.plan.CommittedLock;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.ModuleRefused;
 import dev.holdpoint.core.scan.ScanFinding;
@@ -168,6 +169,10 @@ final class StackDrafter {
 
         modules.blocks("resource").forEach(resource -> draft.resourceTypes.add(resource.label(0)));
         ProviderChoice.choose(spec, tree, modules.providers());
+        draft.moduleSources.addAll(outside);
+        draft.providersLocked =
+                (CommittedLock.of(tree, spec.path) instanceof CommittedLock.Read(var locked) && !locked.isEmpty())
+                        || (whole.isPresent() && modules.providers().isEmpty());
         if (whole.isPresent() && !outside.isEmpty()) {
             // The engine selects the registry, so it was chosen before these modules were read.
             EngineUpgrade.refusal(spec, tree)
@@ -192,10 +197,12 @@ final class StackDrafter {
                                 draft, backend, unit.orElseThrow().backendConfig()),
                         () -> StateNeeds.backend(draft, modules, index));
         StateNeeds.remoteStates(draft, modules);
+        Stream.concat(own.files().keySet().stream().map(RepoPath::text), copiedFiles(own, spec.path))
+                .map(file -> index.real(file).orElse(file))
+                .forEach(draft.inputs::add);
         List<String> shared = SharedPaths.of(
                 spec.path,
-                Stream.concat(own.files().keySet().stream().map(RepoPath::text), copiedFiles(own, spec.path))
-                        .map(file -> index.real(file).orElse(file)),
+                draft.inputs.stream(),
                 unit.map(TerragruntUnit::files).orElse(Set.of()),
                 found.roots(),
                 new CdkApps(index, found).sharedPaths(draft));

@@ -54,6 +54,13 @@ final class Stages {
         return stages.isEmpty() ? Optional.empty() : Optional.of(of(stages));
     }
 
+    /** The words that the stacks of one service have in common across production and staging. */
+    static List<String> withoutStage(String name) {
+        return words(name).stream()
+                .filter(word -> !PRODUCTION.contains(word) && !STAGING.contains(word))
+                .toList();
+    }
+
     static boolean isEnvironment(String name) {
         return words(name).stream()
                 .anyMatch(word -> PRODUCTION.contains(word) || STAGING.contains(word) || DEVELOPMENT.contains(word));

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ final class AwsRolesModule {
     private final Map<Path, String> files = new LinkedHashMap<>();
     private final Map<String, String> steps = new LinkedHashMap<>();
     private final Set<String> arns = new HashSet<>();
+    private final Set<String> unrestricted = new LinkedHashSet<>();
     private boolean issuerSought;
     private Optional<String> issuer = Optional.empty();
 
@@ -73,6 +75,17 @@ final class AwsRolesModule {
         Pair roles = new Pair(arn + "-plan", arn + "-apply");
         arns.addAll(List.of(roles.plan(), roles.apply()));
         return roles;
+    }
+
+    /** Adds the denials to the stack's new files, once the states of all stacks are known. */
+    void restrict(PlanRoleLimits limits) {
+        for (Path module : modules.values()) {
+            files.computeIfPresent(
+                    module.resolve("stack-" + limits.draft().stack().name() + ".tf"), (file, text) -> {
+                        limits.warning().ifPresent(unrestricted::add);
+                        return text + limits.fill(template("limits.tf"));
+                    });
+        }
     }
 
     private Path module(String account, String region) {
@@ -141,7 +154,7 @@ final class AwsRolesModule {
                 .orElse(names.getFirst());
     }
 
-    private static String template(String name) {
+    static String template(String name) {
         try (InputStream text = AwsRolesModule.class.getResourceAsStream("/aws-roles/" + name + ".template")) {
             return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -163,11 +176,11 @@ final class AwsRolesModule {
     }
 
     List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(unrestricted);
         if (!modules.isEmpty()) {
             warnings.add((observe
-                            ? "A new plan role can read the whole account, including its secrets. You can narrow it in "
-                            : "A new apply role is an administrator, and a new plan role can read the whole account, including its secrets. You can narrow both in ")
+                            ? "A new plan role can read most of the account, including its secrets. You can narrow it in "
+                            : "A new apply role is an administrator, and a new plan role can read most of the account, including its secrets. You can narrow both in ")
                     + modules.values().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
         }
         issuer.filter(ClusterIssuer::isPrivate)

@@ -239,6 +239,10 @@ final class CloudIdentities {
         roles.warnings().forEach(context::warn);
     }
 
+    void warnOfSharedAccounts(List<StackSpec> added) {
+        SharedAccounts.warnings(earlier, added).forEach(context::warn);
+    }
+
     private void printIdentity(String phase, List<CloudVariable> variables, String account) {
         variables.stream()
                 .filter(it -> IDENTITY.contains(it.name))

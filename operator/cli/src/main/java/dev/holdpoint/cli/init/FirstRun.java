@@ -119,6 +119,7 @@ final class FirstRun {
                         requesters,
                         reviewsUnsafe.isEmpty(),
                         options.observe,
+                        team.isSolo(),
                         downloads,
                         new CloudIdentities(context, folder, List.of(), options.observe)),
                 List.of());

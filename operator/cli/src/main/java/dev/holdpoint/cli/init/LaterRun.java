@@ -69,6 +69,7 @@ final class LaterRun {
         template = template(
                 context,
                 folder,
+                roster,
                 name,
                 known.stream()
                         .filter(this::isTrusted)
@@ -117,7 +118,7 @@ final class LaterRun {
 
     /** New stacks get what all trusted earlier ones have in common. */
     static NewStacks.Template template(
-            InitContext context, InstallFolder folder, String repository, List<StackSpec> earlier) {
+            InitContext context, InstallFolder folder, Roster roster, String repository, List<StackSpec> earlier) {
         List<String> requesters = earlier.isEmpty()
                 ? List.of(StarterFiles.AGENTS + "*")
                 : requesters(earlier.getFirst()).stream()
@@ -140,6 +141,7 @@ final class LaterRun {
                 requesters,
                 pullRequests,
                 observe,
+                roster.isSolo(),
                 DownloadSources.of(context, earlier),
                 new CloudIdentities(context, folder, earlier, observe));
     }

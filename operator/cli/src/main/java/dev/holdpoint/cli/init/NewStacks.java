@@ -51,7 +51,8 @@ record NewStacks(
         Map<String, GuardSpec> guards,
         CloudIdentities cloud,
         LocalFiles local,
-        CiReport ci) {
+        CiReport ci,
+        Map<String, String> staging) {
     private static final String HEADING =
             "Written by `holdpoint init`. Every edit needs new signatures (docs/policy/change-settings.md).";
     private static final int MAX_TYPES = 64;
@@ -62,12 +63,14 @@ record NewStacks(
      *
      * @param pullRequests whether ordinary pull requests are planned, and reviews count
      * @param observe whether the stacks only plan
+     * @param solo whether one person approves, who could not skip a staging stack
      */
     record Template(
             String repository,
             List<String> requesters,
             boolean pullRequests,
             boolean observe,
+            boolean solo,
             DownloadSources downloads,
             CloudIdentities cloud) {}
 
@@ -99,7 +102,7 @@ record NewStacks(
             RepositoryIndex index =
                     RepositoryIndex.of(checkout, status.ignored()).with(local.copy());
             NewStacks found = of(
-                    preview(context.options(), index, status, folder, template, isNew, local, taken),
+                    preview(context.options(), index, status, folder, template, isNew, local, taken, existing),
                     isNew,
                     template.cloud(),
                     local,
@@ -121,7 +124,8 @@ record NewStacks(
             Template template,
             BiPredicate<String, StackSpec> isNew,
             LocalFiles local,
-            Set<Object> taken) {
+            Set<Object> taken,
+            List<InfrastructureStack> existing) {
         AdoptOptions adopt = new AdoptOptions(
                 template.repository(),
                 List.of(StarterPolicy.PRODUCTION),
@@ -154,7 +158,16 @@ record NewStacks(
                             .orElse(null);
                     template.downloads().applyTo(spec);
                 },
-                (name, spec, use) -> isNew.test(name, spec) ? template.cloud().of(name, spec, use) : Optional.empty());
+                (name, spec, use) -> isNew.test(name, spec) ? template.cloud().of(name, spec, use) : Optional.empty(),
+                (name, spec) -> !template.solo()
+                        && !template.observe()
+                        && (isNew.test(name, spec)
+                                || existing.stream()
+                                        .anyMatch(it -> it.getMetadata()
+                                                        .getName()
+                                                        .equals(name)
+                                                && it.getSpec().repository.equals(spec.repository)
+                                                && !it.getSpec().observes())));
     }
 
     private static NewStacks of(
@@ -172,6 +185,7 @@ record NewStacks(
         List<Adoption.DraftedStack> supported = fresh.stream()
                 .filter(draft -> draft.stack().status() != AdoptReport.Readiness.UNSUPPORTED)
                 .toList();
+        supported.forEach(draft -> cloud.roles().restrict(new PlanRoleLimits(draft, preview.drafts())));
         Catalog catalog = CatalogFiles.load();
         Map<String, GuardSpec> guards = new LinkedHashMap<>();
         supported.forEach(draft -> draft.guard()
@@ -188,7 +202,8 @@ record NewStacks(
                 guards,
                 cloud,
                 local,
-                ci);
+                ci,
+                preview.staging());
     }
 
     /** Recognizes a stack that the user renamed. */
@@ -250,6 +265,15 @@ record NewStacks(
                     .ifPresent(backend ->
                             context.say("  " + draft.stack().name() + ": " + Sentences.visible(backend.address()))));
         }
+        List<String> paired = stacks.stream()
+                .map(draft -> draft.stack().name())
+                .filter(staging::containsKey)
+                .toList();
+        if (!paired.isEmpty()) {
+            context.say("");
+            context.say("Staging first (docs/policy/staging-first.md):");
+            paired.forEach(name -> context.say("  " + name + " " + staging.get(name) + "."));
+        }
         if (!guards.isEmpty()) {
             context.say("");
             context.say("Guarded against deletion:");
@@ -259,5 +283,7 @@ record NewStacks(
                             : String.join(", ", guard.types))));
         }
         cloud.print();
+        cloud.warnOfSharedAccounts(
+                stacks.stream().map(Adoption.DraftedStack::spec).toList());
     }
 }

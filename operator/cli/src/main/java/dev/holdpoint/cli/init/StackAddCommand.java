@@ -127,6 +127,7 @@ public final class StackAddCommand extends DraftCommand {
                 LaterRun.template(
                         context,
                         folder,
+                        ledger.inForce().roster(),
                         repository.getMetadata().getName(),
                         known.stream()
                                 .map(InfrastructureStack::getSpec)

@@ -220,7 +220,8 @@ class AdoptLanguageTest {
                         List.of(),
                         "",
                         (spec, state) -> {},
-                        (stack, spec, use) -> Optional.empty())
+                        (stack, spec, use) -> Optional.empty(),
+                        (stack, settings) -> false)
                 .drafts()
                 .getFirst();
     }

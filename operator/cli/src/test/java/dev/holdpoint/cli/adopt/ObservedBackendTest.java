@@ -41,7 +41,8 @@ class ObservedBackendTest {
                         List.of(),
                         "A stack.",
                         (spec, state) -> spec.existingState = state.orElse(null),
-                        (stack, spec, use) -> Optional.empty())
+                        (stack, spec, use) -> Optional.empty(),
+                        (stack, settings) -> false)
                 .drafts()
                 .getFirst();
     }

@@ -70,7 +70,8 @@ class UntrackedFilesTest {
                         List.of(),
                         "A stack.",
                         (spec, state) -> spec.existingState = state.orElse(null),
-                        (name, spec, use) -> Optional.empty())
+                        (name, spec, use) -> Optional.empty(),
+                        (stack, settings) -> false)
                 .drafts();
     }
 

@@ -1,0 +1,126 @@
+package dev.holdpoint.cli.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.api.CloudSpec;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.api.Stage;
+import dev.holdpoint.cli.adopt.AdoptOptions;
+import dev.holdpoint.cli.adopt.Adoption;
+import dev.holdpoint.cli.adopt.CheckoutStatus;
+import dev.holdpoint.cli.adopt.LocalValues;
+import dev.holdpoint.cli.adopt.RepositoryIndex;
+import dev.holdpoint.review.scan.ConfigurationParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SaferDefaultsTest {
+    private static final String LOCK =
+            "provider \"registry.opentofu.org/hashicorp/aws\" {\n  version = \"6.46.0\"\n}\n";
+
+    @TempDir
+    Path root;
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.writeString(root.resolve(file), text);
+    }
+
+    private void stack(String name, String module, boolean locked) throws IOException {
+        write("modules/" + module + "/main.tf", "resource \"aws_sqs_queue\" \"jobs\" {}\n");
+        write(name + "/main.tf", """
+                terraform {
+                  backend "s3" {
+                    bucket = "states"
+                    key    = "%s.tfstate"
+                  }
+                }
+                module "app" { source = "../modules/%s" }
+                """.formatted(name, module));
+        if (locked) {
+            write(name + "/.terraform.lock.hcl", LOCK);
+        }
+    }
+
+    private Adoption.Preview preview(boolean observe) throws IOException {
+        AdoptOptions options = new AdoptOptions(
+                "infra",
+                List.of("standard"),
+                List.of("ben"),
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new LocalValues((stack, files) -> false, Set.of(), Set.of()),
+                observe,
+                Map.of());
+        return Adoption.preview(
+                RepositoryIndex.of(root, CheckoutStatus.of(root).ignored()),
+                options,
+                root.resolve("out"),
+                List.of(),
+                "",
+                (spec, state) -> {},
+                (stack, spec, use) -> Optional.empty(),
+                (stack, spec) -> true);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            shop-staging | app | true | waits for shop-staging
+            web-staging | app | true | does not wait: no staging stack has a matching name
+            shop-staging | other | true | does not wait: it shares no module with shop-staging
+            shop-staging | app | false | does not wait: commit the .terraform.lock.hcl of shop-staging
+            """)
+    void production_waits_for_its_staging_or_is_told_why_not(String name, String module, boolean locked, String note)
+            throws IOException {
+        stack("shop-prod", "app", true);
+        stack(name, module, locked);
+        Adoption.Preview preview = preview(false);
+        assertThat(preview.staging().get("shop-prod")).startsWith(note);
+        assertThat(preview.drafts().getFirst().text().contains("staging:")).isEqualTo(note.startsWith("waits"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_plan_role_reads_no_data_and_only_the_state_that_it_observes(boolean observe) throws IOException {
+        stack("prod", "app", true);
+        stack("staging", "app", true);
+        List<Adoption.DraftedStack> drafts = preview(observe).drafts();
+        String policy = new PlanRoleLimits(drafts.getFirst(), drafts).fill(AwsRolesModule.template("limits.tf"));
+        assertThat(ConfigurationParser.parse("roles.tf", policy)).isPresent();
+        assertThat(policy)
+                .contains("dynamodb:GetItem\"", "sqs:ReceiveMessage", ":states/staging.tfstate")
+                .doesNotContain("@");
+        assertThat(policy.contains(":states/prod.tfstate")).isEqualTo(!observe);
+    }
+
+    private static List<StackSpec> in(Stage stage, String account) {
+        StackSpec spec = new StackSpec();
+        spec.stage = stage;
+        spec.cloud = new CloudSpec();
+        spec.cloud.plan = CloudIdentities.variables(Map.of("AWS_ROLE_ARN", "arn:aws:iam::" + account + ":role/plan"));
+        return List.of(spec);
+    }
+
+    @Test
+    void an_account_that_production_shares_gets_a_warning() {
+        List<StackSpec> production = in(Stage.Production, "111122223333");
+        assertThat(SharedAccounts.warnings(production, in(Stage.Staging, "111122223333")))
+                .singleElement()
+                .asString()
+                .contains("AWS account 111122223333");
+        assertThat(SharedAccounts.warnings(production, in(Stage.Staging, "444455556666")))
+                .isEmpty();
+    }
+}
