@@ -84,12 +84,14 @@ final class CatalogEntry {
     }
 
     private ExpiryRule expiry() throws IOException {
+        Map<String, String> flags = new HashMap<>();
         Map<String, List<String>> lists = new HashMap<>();
         Map<String, Map<String, Set<String>>> conditions = Map.of("when", new TreeMap<>(), "archived", new TreeMap<>());
         CatalogFiles.each(parser, place, name -> {
             switch (name) {
-                case "in", "after", "versions", "least", "prefix", "only", "zero" ->
+                case "in", "after", "versions", "least", "prefix", "only" ->
                     lists.put(name, CatalogFiles.words(parser, place));
+                case "zero" -> flags.put(name, CatalogFiles.word(parser, place));
                 case "when", "archived" ->
                     CatalogFiles.each(
                             parser,
@@ -109,7 +111,7 @@ final class CatalogEntry {
                 field.apply("least"),
                 field.apply("prefix"),
                 field.apply("only"),
-                field.apply("zero").contains("true"));
+                CatalogFiles.flag(flags, "zero", place));
     }
 
     private void sides(CatalogFiles.Field each) throws IOException {

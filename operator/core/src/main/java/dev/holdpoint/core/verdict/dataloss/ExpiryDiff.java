@@ -4,16 +4,17 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the data that expires after an action and did not before, whichever resource had the earlier rules. */
 final class ExpiryDiff {
-    /** S3 allows a bucket this many rules. */
-    private static final int MAX_COMPARED = 1_000;
+    /** Beyond this many, a rule counts as new unless an old one has the same filters. */
+    private static final int MAX_COMPARISONS = 1_000_000;
 
     private ExpiryDiff() {}
 
@@ -22,22 +23,32 @@ final class ExpiryDiff {
                 || (one.facts().link().isEmpty() && one.action().effect() != Effect.UPDATE)) {
             return List.of();
         }
-        List<ExpiryReader> before = before(seen, one).limit(MAX_COMPARED).toList();
-        Set<ExpiryReader> unchanged = new HashSet<>(before);
-        List<Expiry> old = before.stream().flatMap(ExpiryReader::expiries).toList();
-        return ExpiryReader.of(one.facts(), seen.chosen(one))
-                .filter(block -> !unchanged.contains(block))
+        List<ExpiryReader> before = before(seen, one).toList();
+        Map<List<String>, Set<Value>> unchanged = before.stream()
+                .collect(Collectors.groupingBy(
+                        it -> it.rule().attributes(), Collectors.mapping(ExpiryReader::content, Collectors.toSet())));
+        List<Expiry> added = ExpiryReader.of(one.facts(), seen.chosen(one))
+                .filter(it -> !unchanged
+                        .getOrDefault(it.rule().attributes(), Set.of())
+                        .contains(it.content()))
                 .flatMap(ExpiryReader::expiries)
-                .filter(now -> one.facts().link().isPresent()
-                        || !one.action()
-                                .before()
-                                .bare()
-                                .at(now.path())
-                                .equals(one.action().after().bare().at(now.path()))
-                        || one.member().isPresent())
-                .filter(now -> !now.isHousekeeping() && old.stream().noneMatch(it -> it.includes(now)))
-                .distinct()
+                .filter(now -> !now.isHousekeeping())
                 .toList();
+        if (added.isEmpty()) {
+            return added;
+        }
+        List<Expiry> old = before.stream().flatMap(ExpiryReader::expiries).toList();
+        Map<String, List<Expiry>> byScope = old.stream().collect(Collectors.groupingBy(ExpiryDiff::scope));
+        int most = Math.max(1, MAX_COMPARISONS / added.size());
+        return added.stream()
+                .filter(now -> Stream.concat(byScope.getOrDefault(scope(now), List.of()).stream(), old.stream())
+                        .limit(most)
+                        .noneMatch(it -> it.includes(now)))
+                .toList();
+    }
+
+    private static String scope(Expiry expiry) {
+        return expiry.oldVersions() + expiry.prefix() + expiry.filters();
     }
 
     private static Stream<ExpiryReader> before(CheckInput seen, ClassifiedChange one) {

@@ -55,6 +55,22 @@ record ExpiryReader(ExpiryRule rule, Value block) {
         return values.filter(it -> !isUndecided(it)).flatMap(it -> it.plain().stream());
     }
 
+    /** Equal for an unchanged rule. Of a resource that is itself a rule, only the rule's attributes count. */
+    Value content() {
+        return rule.in().isEmpty()
+                ? new Value.Many(Stream.of(
+                                rule.after(),
+                                rule.versions(),
+                                rule.when().keySet(),
+                                rule.least(),
+                                rule.prefix(),
+                                rule.only())
+                        .flatMap(Collection::stream)
+                        .<Value>map(path -> new Value.Many(values(block, path).toList()))
+                        .toList())
+                : block;
+    }
+
     Stream<Expiry> expiries() {
         if (!rule.when().entrySet().stream().allMatch(it -> mayBe(it.getKey(), it.getValue()))) {
             return Stream.empty();

@@ -14,7 +14,9 @@ import dev.holdpoint.core.verdict.input.ResourceName;
 import dev.holdpoint.core.verdict.template.TemplateRole;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -32,6 +34,9 @@ public final class Harms {
     private final CheckInput seen;
     private final ClassifiedChange one;
     private final PlannedAction action;
+
+    /** By attribute, which may have thousands of rules or columns. */
+    private final Map<String, Boolean> sensitive = new HashMap<>();
 
     public Harms(CheckInput seen, ClassifiedChange one) {
         this.seen = seen;
@@ -204,9 +209,11 @@ public final class Harms {
     }
 
     private Harm deletion(String path, String detail, String words, Harm.Backup backup) {
-        boolean hidden = Stream.of(action.before(), action.after())
-                .flatMap(side -> side.at(path.split("\\.", 2)[0]).stream())
-                .anyMatch(Marks::hides);
+        boolean hidden = sensitive.computeIfAbsent(
+                path.split("\\.", 2)[0],
+                name -> Stream.of(action.before(), action.after())
+                        .flatMap(side -> side.at(name).stream())
+                        .anyMatch(Marks::hides));
         return new Harm(LiftScope.Kind.DELETE_DATA, path, hidden ? "" : detail, words, backup);
     }
 
