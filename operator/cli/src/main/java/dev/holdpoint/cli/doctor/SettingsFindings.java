@@ -79,6 +79,7 @@ public final class SettingsFindings {
         changes.add("plan an expired round again, and close a change only after 30 idle days");
         changes.add("only note an unchanged `external` data source");
         changes.add("keep a permission to plan while the edits and capabilities stay the same");
+        changes.add("keep lifts across unrelated applies, and skip the 24-hour wait where no data is at risk");
         return Optional.of(
                 Finding.warning(
                         id + " has edition 1. Edition 2 would " + String.join("; ", changes),

@@ -78,6 +78,10 @@ final class LiftOptions {
         }
     }
 
+    boolean waivesData() {
+        return notNeeded != null;
+    }
+
     boolean declinesBackup() {
         return noBackup;
     }
@@ -125,6 +129,7 @@ final class LiftOptions {
         lift.address = wanted.address;
         lift.effects = wanted.effects;
         lift.resource = wanted.resource;
+        lift.attributes = wanted.attributes;
         lift.until = end.toString();
         if (wanted.resource == null ? !wantsBackup(wanted.needsBackup) : !wanted.needsBackup) {
             return lift;

@@ -68,6 +68,7 @@ final class NotificationFinder {
         });
         byUid.keySet().retainAll(candidates);
         pending.addAll(ofStacks());
+        pending.addAll(WaitNotifications.pending(lister));
         return new Found(pending, planning);
     }
 

@@ -14,13 +14,14 @@ import dev.holdpoint.core.plan.PlanContents;
 import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.RegisteredState;
-import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.check.Checks;
 import dev.holdpoint.core.verdict.check.LiftRequests;
 import dev.holdpoint.core.verdict.check.OrderSummary;
+import dev.holdpoint.core.verdict.dataloss.CloudIndex;
+import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
@@ -85,10 +86,7 @@ public final class PlanDerivation implements Derivation {
     private Derived judge(Evidence evidence) {
         SettingsInForce settings = evidence.settings();
         StackSpec stack = settings.stack().getSpec();
-        EffectivePolicy terms = EffectivePolicies.of(
-                        Optional.of(stack), settings.policySpecs(), settings.guardSpecs(), catalog)
-                .lifting(evidence.lifts().addresses())
-                .disposable(evidence.disposable());
+        EffectivePolicy terms = settings.terms(catalog, evidence.lifts()).disposable(evidence.disposable());
         String place = "Stack " + settings.stack().getMetadata().getName() + " ("
                 + (terms.production() ? "production" : "not production") + "). ";
         Optional<PlanBundle> stored = PlanBundle.read(evidence.planFile());
@@ -157,11 +155,8 @@ public final class PlanDerivation implements Derivation {
     }
 
     @Override
-    public Optional<Map<String, ResourceIdentity>> resources(byte[] state) {
-        return switch (formats.state(state)) {
-            case StateReading.Sound(var sound) -> Optional.of(sound.resources());
-            case StateReading.Unreadable unreadable -> Optional.empty();
-        };
+    public Optional<CloudIndex> resources(byte[] state) {
+        return formats.stateValues(state).map(values -> CloudIndex.of(catalog, values));
     }
 
     @Override
@@ -214,38 +209,46 @@ public final class PlanDerivation implements Derivation {
                 case StateReading.Sound(var state) -> registered = new StateFacts.At(state, evidence.established());
             }
         }
-        CheckInput seen = CheckInput.of(plan, terms)
-                .with(evidence.background())
-                .on(registered, Optional.of(contents.madeOn()))
-                .from(contents, Optional.of(BundleEvidence.giving(evidence.source(), bundle.secrets(), plan)))
-                .declaring(
-                        Optional.of(EffectivePolicies.intent(evidence.change().intent())
-                                .replacing(evidence.change().replace())))
-                .scanned(evidence.scan());
-        if (evidence.quiet().isPresent()) {
-            seen = seen.after(evidence.quiet().get());
-        }
-        seen = seen.ruled(own.judge(evidence.settings().policySpecs(), seen));
-        return write(seen, Checks.judge(seen), evidence, bundle.masked(evidence.state()), place);
+        VerdictFacts facts = new VerdictFacts(
+                plan,
+                Optional.of(contents),
+                registered,
+                Optional.of(new VerdictFacts.Sources(
+                        stack,
+                        evidence.tree(),
+                        evidence.baseTree(),
+                        BundleEvidence.giving(evidence.source(), bundle.secrets(), plan),
+                        evidence.quiet(),
+                        evidence.scan())),
+                Optional.of(EffectivePolicies.intent(evidence.change().intent())
+                        .replacing(evidence.change().replace())),
+                evidence.background());
+        return write(
+                facts.judge(terms, evidence.settings().policySpecs(), own),
+                evidence,
+                bundle.masked(evidence.state()),
+                place);
     }
 
     /** The same dossier over an empty plan: the finding says that there is none to show. */
     private Derived withoutPlan(
             Evidence evidence, Set<String> secrets, EffectivePolicy terms, Function<CheckInput, Verdict> judge) {
-        CheckInput seen = CheckInput.of(BundleEvidence.masking(Plan.nothing(), secrets), terms)
-                .scanned(evidence.scan());
-        // The requester's words are shown all the same, and may hold what the state marks.
-        Optional<StateReading> state = evidence.state().map(formats::state);
-        if (state.isPresent() && state.get() instanceof StateReading.Sound(var known)) {
-            seen = seen.on(new StateFacts.At(known, evidence.established()), Optional.empty());
-        }
-        return write(seen, judge.apply(seen), evidence, secrets, "The plan could not be read. ");
+        StateFacts state = evidence.state().map(formats::state).orElse(null) instanceof StateReading.Sound(var known)
+                ? new StateFacts.At(known, evidence.established())
+                : new StateFacts.Unproven();
+        return write(
+                VerdictFacts.withoutPlan(terms, state, evidence.scan(), secrets, judge),
+                evidence,
+                secrets,
+                "The plan could not be read. ");
     }
 
-    private Derived write(CheckInput seen, Verdict raw, Evidence evidence, Set<String> given, String place) {
-        Plan masking = BundleEvidence.masking(seen.predicted(), SecretParts.ofGiven(given));
-        Redactor redactor = Redactor.of(seen, masking);
-        redactor.showInPart(EncodedDiffs.of(evidence, masking, formats, catalog));
+    private Derived write(VerdictFacts.Judged judged, Evidence evidence, Set<String> given, String place) {
+        CheckInput seen = judged.seen();
+        Verdict raw = judged.raw();
+        Plan masking = BundleEvidence.masking(judged.shown().predicted(), SecretParts.ofGiven(given));
+        Redactor redactor = Redactor.of(judged.shown(), masking);
+        redactor.showInPart(EncodedDiffs.of(evidence, masking, catalog));
         Verdict verdict = redactor.verdict(raw);
         Quorum quorum = evidence.settings().toApply(verdict.tier());
         ChangeFacts change = evidence.change();
@@ -263,14 +266,14 @@ public final class PlanDerivation implements Derivation {
         remarks.addAll(standing.remarks());
         Map<String, byte[]> attachments = new TreeMap<>();
         if (Boolean.TRUE.equals(evidence.settings().stack().getSpec().publishPlanJson)) {
-            switch (PublishedPlan.of(seen, redactor)) {
+            switch (PublishedPlan.of(judged.shown(), redactor)) {
                 case Parsed.Ok<byte[]>(var file) -> attachments.put(PublishedPlan.FILE, file);
                 case Parsed.Bad<byte[]>(var why) ->
                     remarks.add("`" + PublishedPlan.FILE + "` is not published: " + why);
             }
         }
         ReviewModel model = new ReviewModel(
-                seen,
+                judged.shown(),
                 verdict,
                 standing.covering().isPresent() ? Quorum.nobody() : quorum,
                 standing.covering(),
@@ -310,9 +313,13 @@ public final class PlanDerivation implements Derivation {
                 RecoveryNeeds.of(seen).redacted(redactor::address, redactor::identifier),
                 OrderSummary.of(seen, raw),
                 LiftRequests.of(seen, raw, name -> redactor.identifier(name).equals(name)).stream()
-                        .filter(lift -> redactor.address(lift.address()).equals(lift.address()))
+                        .map(lift -> lift.at(redactor.address(lift.address())))
                         .toList(),
-                attachments);
+                attachments,
+                OutwardHarm.of(
+                        seen,
+                        evidence.settings().stack().getMetadata().getName(),
+                        text -> redactor.string(text).equals(text)));
     }
 
     private static Derived withoutValues(ValuelessReview review, Quorum quorum) {

@@ -1,0 +1,79 @@
+package dev.holdpoint.core.verdict.dataloss;
+
+import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the data that expires after an action and did not before, whichever resource had the earlier rules. */
+final class ExpiryDiff {
+    /** Beyond this many, a rule counts as new unless an old one has the same filters. */
+    private static final int MAX_COMPARISONS = 1_000_000;
+
+    private ExpiryDiff() {}
+
+    static List<Expiry> added(CheckInput seen, ClassifiedChange one) {
+        if (one.facts().traits().expires().isEmpty()
+                || (one.facts().link().isEmpty() && one.action().effect() != Effect.UPDATE)) {
+            return List.of();
+        }
+        List<ExpiryReader> before = before(seen, one).toList();
+        Map<List<String>, Set<Value>> unchanged = before.stream()
+                .collect(Collectors.groupingBy(
+                        it -> it.rule().attributes(), Collectors.mapping(ExpiryReader::content, Collectors.toSet())));
+        List<Expiry> added = ExpiryReader.of(one.facts(), seen.chosen(one))
+                .filter(it -> !unchanged
+                        .getOrDefault(it.rule().attributes(), Set.of())
+                        .contains(it.content()))
+                .flatMap(ExpiryReader::expiries)
+                .filter(now -> !now.isHousekeeping())
+                .toList();
+        if (added.isEmpty()) {
+            return added;
+        }
+        List<Expiry> old = before.stream().flatMap(ExpiryReader::expiries).toList();
+        Map<String, List<Expiry>> byScope = old.stream().collect(Collectors.groupingBy(ExpiryDiff::scope));
+        int most = Math.max(1, MAX_COMPARISONS / added.size());
+        return added.stream()
+                .filter(now -> Stream.concat(byScope.getOrDefault(scope(now), List.of()).stream(), old.stream())
+                        .limit(most)
+                        .noneMatch(it -> it.includes(now)))
+                .toList();
+    }
+
+    private static String scope(Expiry expiry) {
+        return expiry.oldVersions() + expiry.prefix() + expiry.filters();
+    }
+
+    private static Stream<ExpiryReader> before(CheckInput seen, ClassifiedChange one) {
+        ExistingResources existing = ExistingResources.of(seen);
+        Optional<String> link = one.facts().link();
+        if (link.isEmpty()) {
+            return rules(Stream.concat(Stream.of(one), existing.expirySettingsOf(one)));
+        }
+        Value name = one.action().after().bare().at(link.get()).getFirst();
+        if (name.equals(one.action().before().bare().at(link.get()).getFirst())) {
+            return rules(Stream.of(one));
+        }
+        // A bucket repeats the rules of its lifecycle configuration, but without some of their filters.
+        List<ClassifiedChange> targets = name.plain().isEmpty()
+                ? List.of()
+                : existing.named(CloudTarget.linked(
+                                seen, one, link.get(), one.action().after()))
+                        .toList();
+        List<ClassifiedChange> settings =
+                targets.stream().flatMap(existing::expirySettingsOf).toList();
+        return targets.size() == 1 ? rules((settings.isEmpty() ? targets : settings).stream()) : Stream.empty();
+    }
+
+    private static Stream<ExpiryReader> rules(Stream<ClassifiedChange> resources) {
+        return resources.flatMap(
+                it -> ExpiryReader.of(it.facts(), it.action().before().bare()));
+    }
+}
