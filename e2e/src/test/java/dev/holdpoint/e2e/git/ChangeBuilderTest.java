@@ -168,9 +168,7 @@ class ChangeBuilderTest {
                         .draft()
                         .writes())
                 .hasSize(2);
-        refuses(
-                "edit-outside-stack",
-                ofFiles(replacing("infra/other/main.tf", "same\n"), creating("shared/x.tf", "x\n")));
+        refuses("edit-missing", ofFiles(replacing("infra/other/main.tf", "same\n"), creating("shared/x.tf", "x\n")));
     }
 
     @Test
