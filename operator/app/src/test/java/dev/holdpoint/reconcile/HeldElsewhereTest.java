@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeStatus;
@@ -33,6 +34,7 @@ import dev.holdpoint.review.derive.Derived;
 import dev.holdpoint.review.derive.EffectivePolicies;
 import dev.holdpoint.review.derive.PlanDerivation;
 import dev.holdpoint.review.engine.EngineFormats;
+import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
@@ -268,6 +270,12 @@ class HeldElsewhereTest {
         ChangeStatus status = shop.change().getStatus();
         assertThat(status.phase).isEqualTo(phase);
         assertThat(status.message.contains("An approver of " + stack)).isEqualTo(phase != Phase.Approved);
+        if (phase != Phase.Approved) {
+            assertThat(status.message)
+                    .startsWith(ApproverCommand.OTHER_STACK)
+                    .contains("--from-stack " + Shop.STACK + " --effect Destroy`");
+            assertThat(ApproverCommand.of(shop.change())).isPresent();
+        }
     }
 
     @Test
@@ -280,6 +288,52 @@ class HeldElsewhereTest {
         assertThat(shop.change().getStatus().phase).isEqualTo(Phase.Approved);
         world.install(guardIn("payments"));
         shop.name(ShopAtWork.POD);
+        assertThat(world.context(shop.change()).history().intent(Shop.STACK, 1)).isEmpty();
+    }
+
+    @Test
+    void a_guard_stays_closed_while_its_stack_names_no_existing_repository() {
+        planDestroys(ARN);
+        ShopAtWork shop = new ShopAtWork(world);
+        shop.publish();
+        world.install(guardIn("payments"));
+        InfrastructureStack stack = world.ports().settings().stack("payments").orElseThrow();
+        stack.getSpec().repository = "missing";
+        world.kube.client().resource(stack).update();
+        assertThatThrownBy(() -> objections(shop.change(), Shop.NOW))
+                .hasMessageContaining("payments, whose settings are not in force");
+    }
+
+    @Test
+    void a_second_order_does_not_end_the_comparison_of_the_first() {
+        planDestroys(ARN);
+        ShopAtWork shop = new ShopAtWork(world);
+        shop.approve();
+        InfrastructureChange first = shop.change();
+        first.getStatus().line.yieldsAt = Instant.EPOCH.toString();
+        world.kube.client().resource(first).updateStatus();
+        InfrastructureChange second = new InfrastructureChange();
+        second.getMetadata().setNamespace("agents");
+        second.getMetadata().setName("second");
+        second.getMetadata().setUid("5ec04d00-0000-4000-8000-000000000002");
+        second.setSpec(first.getSpec());
+        second.setStatus(new ChangeStatus());
+        second.getStatus().phase = Phase.Pending;
+        // The fake runs are named by their round alone.
+        second.getStatus().round = 2;
+        world.runs.sights.clear();
+        shop.follow(world.kube.client().resource(second).create());
+        shop.publishRound();
+        shop.vote("ada", 1, "approve");
+        shop.attest();
+        assertThat(shop.change().getStatus().phase)
+                .as(shop.change().getStatus().message)
+                .isEqualTo(Phase.Approved);
+
+        world.install(guardIn("payments"));
+        shop.follow(first);
+        shop.name(ShopAtWork.POD);
+
         assertThat(world.context(shop.change()).history().intent(Shop.STACK, 1)).isEmpty();
     }
 }

@@ -8,6 +8,7 @@ import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.state.HeldElsewhere;
+import dev.holdpoint.review.text.ApproverCommand;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -27,10 +28,10 @@ final class OtherStacksHold implements ApplyHold {
     private final HeldElsewhere elsewhere;
     private final Clock clock;
 
-    /** By stack, its last order. The names in a plan may be sensitive, so the ledger cannot keep them. */
+    /** The orders, by their change's uid. The names in a plan may be sensitive, so the ledger cannot keep them. */
     private final Map<String, Compared> ordered = new ConcurrentHashMap<>();
 
-    private record Compared(String uid, HeldElsewhere.PlanReach reach, Set<String> approvers) {}
+    private record Compared(HeldElsewhere.PlanReach reach, Set<String> approvers) {}
 
     OtherStacksHold(Ports ports) {
         this.elsewhere = new HeldElsewhere(ports);
@@ -39,7 +40,6 @@ final class OtherStacksHold implements ApplyHold {
 
     private static Compared compared(AttestorObservation seen) {
         return new Compared(
-                seen.change().getMetadata().getUid(),
                 HeldElsewhere.PlanReach.of(seen.preview().orElseThrow()),
                 seen.votes().flatMap(it -> it.votes().ballot().granted()).stream()
                         .flatMap(it -> it.votes().stream())
@@ -54,15 +54,17 @@ final class OtherStacksHold implements ApplyHold {
 
     @Override
     public PlanApproved withEvidence(AttestorObservation seen, PlanApproved approved) {
-        ordered.put(approved.place().stack(), compared(seen));
+        ChangeContext context = seen.context().orElseThrow();
+        ordered.keySet().removeIf(context.history()::ended);
+        ordered.put(context.uid(), compared(seen));
         return approved;
     }
 
     @Override
     public Optional<Outcome> beforeRelease(AttestorObservation seen) {
         ChangeContext context = seen.context().orElseThrow();
-        Compared plan = ordered.get(context.stack());
-        if (plan == null || !plan.uid().equals(context.uid())) {
+        Compared plan = ordered.get(context.uid());
+        if (plan == null) {
             LOG.warn(
                     "stack={} the attestor has restarted since the order, whose comparison with other stacks is not repeated",
                     context.stack());
@@ -83,7 +85,9 @@ final class OtherStacksHold implements ApplyHold {
         List<Objection> certain = elsewhere.of(context, plan.reach(), stack -> true);
         return Optional.of(Outcome.awaits(
                 certain.isEmpty() ? Actor.APPROVERS : Actor.REQUESTER,
-                "approved, and held back: " + (certain.isEmpty() ? found : certain).getFirst(),
+                certain.isEmpty()
+                        ? ApproverCommand.OTHER_STACK + found.getFirst()
+                        : "approved, and held back: " + certain.getFirst(),
                 clock.instant().plus(RECHECK)));
     }
 }

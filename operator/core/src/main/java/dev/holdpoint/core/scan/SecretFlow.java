@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -14,6 +15,9 @@ import java.util.function.Supplier;
 public final class SecretFlow {
     private static final int MAX_DEPTH = 150;
     private static final int MAX_STEPS = 2_000_000;
+
+    /** Data sources that repeat a secret as it is, so that a search masks it and the rest stays readable. */
+    private static final Set<String> COPIES_TEXT = Set.of("aws_iam_policy_document", "google_iam_policy");
 
     private final LoadedTree tree;
     private final Function<String, Sensitivity> marks;
@@ -164,19 +168,26 @@ public final class SecretFlow {
                 .map(Declared::block)
                 .map(block -> switch (block.type()) {
                     case "ephemeral" -> Sensitivity.MARKED;
-                    case "data" -> Sensitivity.list(arguments.flat().with(Sensitivity.Trace.UNMARKED));
-                    default ->
-                        Sensitivity.object(
-                                block.label(0).equals("terraform_data")
-                                        ? Map.of(
-                                                "output",
-                                                arguments.member("input").escaped())
-                                        : Map.of(
-                                                "tags_all",
-                                                arguments.member("tags").escaped()));
+                    case "data" ->
+                        Sensitivity.list(
+                                COPIES_TEXT.contains(block.label(0))
+                                        ? arguments.flat().with(Sensitivity.Trace.UNMARKED)
+                                        : arguments.flat().escaped());
+                    default -> computed(block.label(0), arguments);
                 })
                 .map(arguments::or)
                 .orElse(arguments);
+    }
+
+    private static Sensitivity computed(String type, Sensitivity arguments) {
+        if (type.startsWith("random_")) {
+            // Keepers decide when a value is generated, and are no part of it.
+            return Sensitivity.list(arguments.without("keepers").flat().escaped());
+        }
+        return Sensitivity.object(
+                type.equals("terraform_data")
+                        ? Map.of("output", arguments.member("input").escaped())
+                        : Map.of("tags_all", arguments.member("tags").escaped()));
     }
 
     private static boolean isRepeated(Block block) {

@@ -91,6 +91,12 @@ public record Sensitivity(Set<Trace> own, Map<String, Sensitivity> members, int 
         return outline().or(anyOf(members.values().stream().map(Sensitivity::flat)));
     }
 
+    Sensitivity without(String key) {
+        Map<String, Sensitivity> others = new HashMap<>(members);
+        others.remove(key);
+        return of(own, others);
+    }
+
     Sensitivity anyMember() {
         return outline().or(anyOf(members.values().stream()));
     }

@@ -56,6 +56,11 @@ public record StackSource(
         return new StackSource(EngineSnapshot.of(tree, how), variables, BareNames.of(loaded), LocalLiterals.of(loaded));
     }
 
+    /** Reads only the {@link #resources}. */
+    public static Map<String, DeclaredResource> resourcesOf(Tree tree, Loading how) {
+        return BareNames.of(new LoadedTree(tree, how));
+    }
+
     /** The JSON form writes a type as a text. */
     static Expr type(Expr written) {
         return written.literal()

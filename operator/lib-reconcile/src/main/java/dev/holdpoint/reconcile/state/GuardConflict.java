@@ -37,13 +37,16 @@ record GuardConflict(String stack, String guard, CloudResource resource, List<Ou
         String saw = "it " + (isSure() ? "reaches " : "may reach ") + Address.configured(resource.address())
                 + " of the stack " + stack + ", which the guard '" + guard + "' covers. The plan would "
                 + first.harms().getFirst().words() + ".";
+        String lift = "a settings signer " + howToLift(flags(context.stack())) + ". Then "
+                + ChangeOrigin.of(context.change()).requested().planAgain() + ".";
         if (!isSure()) {
             return new Objection(
                     "guarded",
                     first.cause(),
                     saw,
                     "The plan does not show whether name, account and region are all the same. An approver of " + stack
-                            + " must compare them, and approve this plan too.");
+                            + " must compare them, and approve this plan too. If nobody may approve for both stacks, "
+                            + lift);
         }
         String instead = switch (first.target()) {
             case CloudTarget.Same same ->
@@ -51,12 +54,7 @@ record GuardConflict(String stack, String guard, CloudResource resource, List<Ou
             case CloudTarget.Linked linked -> "Make this edit in " + stack + ".";
             case CloudTarget.Namesake namesake -> "Give the new resource another name.";
         };
-        return new Objection(
-                "guarded",
-                first.cause(),
-                saw,
-                instead + " If it is intended here, a settings signer " + howToLift(flags(context.stack())) + ". Then "
-                        + ChangeOrigin.of(context.change()).requested().planAgain() + ".");
+        return new Objection("guarded", first.cause(), saw, instead + " If it is intended here, " + lift);
     }
 
     private String howToLift(String flags) {

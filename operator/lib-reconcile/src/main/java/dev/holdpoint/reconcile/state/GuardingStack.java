@@ -23,12 +23,12 @@ import java.util.stream.Collectors;
 /** Another stack's guards and lifts, as they apply to one change. */
 record GuardingStack(String name, EffectivePolicy terms) {
 
-    /** Empty if the stack was retired. */
+    /** Empty if the stack was deleted, which takes two people. A retired stack keeps its guards. */
     static Optional<GuardingStack> read(Ports ports, ChangeContext context, StackState state) {
         String name = state.getSpec().stack;
         return ports.settings()
                 .stack(name)
-                .flatMap(stack -> ports.settings().repository(stack.getSpec().repository))
+                .flatMap(stack -> repository(ports, name, stack.getSpec().repository))
                 .map(repository -> {
                     History history = repository
                                     .getMetadata()
@@ -67,7 +67,20 @@ record GuardingStack(String name, EffectivePolicy terms) {
                 instanceof SettingsVerifier.Finding.InForce<SettingsInForce>(var recorded)) {
             return recorded;
         }
-        throw new Stalled("the plan may harm a resource of the stack " + name
+        throw notInForce(name);
+    }
+
+    /** A stack's guards stay closed while it names a repository that does not exist. */
+    private static Optional<ChangeRepository> repository(Ports ports, String stack, String name) {
+        Optional<ChangeRepository> repository = ports.settings().repository(name);
+        if (repository.isEmpty() && !ports.settings().guards(stack).isEmpty()) {
+            throw notInForce(stack);
+        }
+        return repository;
+    }
+
+    private static Stalled notInForce(String stack) {
+        return new Stalled("the plan may harm a resource of the stack " + stack
                 + ", whose settings are not in force; `holdpoint doctor` says why");
     }
 

@@ -3,8 +3,10 @@ package dev.holdpoint.review.derive;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlanContents;
+import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.scan.QuietChange;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.StackSource;
@@ -13,13 +15,17 @@ import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.check.Checks;
 import dev.holdpoint.core.verdict.input.ChangeBackground;
 import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.StateFacts;
+import dev.holdpoint.core.verdict.input.TracedSources;
+import dev.holdpoint.review.scan.ConfigurationParser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -70,11 +76,21 @@ public record VerdictFacts(
             seen = seen.written(sources.get().source()).scanned(sources.get().scan());
             seen = sources.get().quiet().map(seen::after).orElse(seen);
         }
-        CheckInput whole = seen.ruled(custom.judge(policies, seen));
-        return new Judged(
-                whole,
-                Checks.judge(whole),
-                sources.map(it -> new DerivedSecrets(plan, it).mask(whole)).orElse(whole));
+        CheckInput ruled = seen.ruled(custom.judge(policies, seen));
+        CheckInput shown =
+                sources.map(it -> new DerivedSecrets(plan, it).mask(ruled)).orElse(ruled);
+        CheckInput whole = sources.map(it -> ruled.with(traced(it, shown))).orElse(ruled);
+        return new Judged(whole, Checks.judge(whole), shown.with(whole.traced()));
+    }
+
+    private static TracedSources traced(Sources sources, CheckInput shown) {
+        return new TracedSources(
+                sources.baseTree()
+                        .map(tree -> new LazyFact<>(() -> ConfigurationParser.resources(tree, sources.stack())))
+                        .map(it -> it::get),
+                shown.classified().stream()
+                        .map(ClassifiedChange::action)
+                        .collect(Collectors.groupingBy(PlannedAction::address)));
     }
 
     /** The verdict on a plan that cannot be read. The state's secrets still mask the requester's words. */

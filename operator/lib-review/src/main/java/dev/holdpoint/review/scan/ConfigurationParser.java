@@ -3,14 +3,17 @@ package dev.holdpoint.review.scan;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.scan.DeclaredResource;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.PublicValues;
 import dev.holdpoint.core.scan.SecretFlow;
 import dev.holdpoint.core.scan.SecretVariables;
 import dev.holdpoint.core.scan.Sensitivity;
+import dev.holdpoint.core.scan.StackSource;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -50,5 +53,10 @@ public final class ConfigurationParser {
                 : name.endsWith(".tfvars.json")
                         ? JsonConfiguration.AS_LOADED.variables(text)
                         : JsonConfiguration.AS_LOADED.configuration(text);
+    }
+
+    /** The declared resources, by address without instance keys. */
+    public static Map<String, DeclaredResource> resources(Tree tree, StackSpec stack) {
+        return StackSource.resourcesOf(tree, StaticScan.loading(stack));
     }
 }

@@ -9,7 +9,14 @@ import java.util.Optional;
 
 /** Reads from a change's status the command that an approver runs next. */
 public final class ApproverCommand {
+    /** Starts the attestor's message for a plan that has its own stack's approvals, and needs one more. */
+    public static final String OTHER_STACK = "waiting for an approver of another stack: ";
+
     private ApproverCommand() {}
+
+    static boolean awaitsOtherStack(ChangeStatus status) {
+        return status.message != null && status.message.startsWith(OTHER_STACK);
+    }
 
     /** Empty unless the change is waiting for a permission or an approval. */
     public static Optional<String> of(InfrastructureChange change) {
@@ -21,7 +28,7 @@ public final class ApproverCommand {
                 change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
         return status.phase == Phase.AwaitingApproval
                 ? Optional.ofNullable(status.plan)
-                        .filter(any -> status.line == null)
+                        .filter(any -> status.line == null || awaitsOtherStack(status))
                         .map(plan -> plan.digest)
                         .map(digest -> CommandText.approve(id, digest))
                 : PermissionText.awaited(status).map(permission -> CommandText.allow(id, permission.commit));

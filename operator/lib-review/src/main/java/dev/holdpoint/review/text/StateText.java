@@ -93,6 +93,9 @@ record StateText(ChangeStatus status) {
     }
 
     private String approvalsSoFar() {
+        if (ApproverCommand.awaitsOtherStack(status)) {
+            return "Waiting for an approver of another stack";
+        }
         if (status.line != null && !status.round.equals(status.countedRound) && status.outdatedSince == null) {
             return "Planned again, checking the approvals";
         }
@@ -177,7 +180,9 @@ record StateText(ChangeStatus status) {
     }
 
     private String blocked() {
-        return needsPerson() ? "\nNext to act: " + status.nextActor + ".\n" + quotedMessage() : "";
+        return needsPerson() || ApproverCommand.awaitsOtherStack(status)
+                ? "\nNext to act: " + status.nextActor + ".\n" + quotedMessage()
+                : "";
     }
 
     private String waiting() {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.core.verdict.check.LiftRequests;
+import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
 import dev.holdpoint.core.verdict.input.GuardExemption;
 import dev.holdpoint.core.verdict.input.TestedBackup;
+import dev.holdpoint.review.derive.VerdictFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +67,9 @@ class DataExpiryTest {
             age: 30, matches_prefix: [a/] | age: 30, matches_prefix: [a/, ''] | true
             age: 30, matches_suffix: [.a, .b] | age: 30, matches_suffix: [.a] | false
             age: 365 | days_since_noncurrent_time: 30 | false
+            age: 365 | age: 30, with_state: ARCHIVED | true
+            age: 365 | days_since_custom_time: 30, with_state: ARCHIVED | true
+            age: 30, with_state: ARCHIVED | age: 60, with_state: ARCHIVED | false
             age: 365 | num_newer_versions: 1 | true
             age: 30, with_state: ARCHIVED | age: 30, with_state: ANY | true
             """)
@@ -174,6 +179,79 @@ class DataExpiryTest {
         assertThat(plan.lifts())
                 .extracting(LiftRequests.Request::address)
                 .containsExactly("aws_s3_bucket.emptied", "aws_s3_bucket.wider");
+        plan.assertNeedsLift(true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "version, delete_after_days_since_creation, true",
+        "snapshot, delete_after_days_since_creation_greater_than, false"
+    })
+    void an_azure_version_ages_while_it_is_current(String block, String age, boolean lift) {
+        new GuardedPlan("azurerm_storage_account.a")
+                .has("azurerm_storage_account.a", "{id: /subscriptions/1/a}")
+                .creates(
+                        "azurerm_storage_management_policy.a",
+                        "{storage_account_id: /subscriptions/1/a, rule: [{enabled: true, actions: [{%s: [{%s: 30}]}]}]}"
+                                .formatted(block, age))
+                .assertNeedsLift(lift);
+    }
+
+    private static String inline(int days, String more) {
+        return "{id: files, bucket: files, lifecycle_rule: [{enabled: true, expiration: [{days: " + days + "}]}" + more
+                + "]}";
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, '', true", "7, ', {enabled: false}', true", "7, '', false"})
+    void an_inline_rule_drops_the_size_filter_of_a_lifecycle_configuration(int days, String more, boolean lift) {
+        new GuardedPlan(BUCKET)
+                .updates(BUCKET, inline(7, ""), inline(days, more))
+                .has(RULES, rule("files", "filter: [{object_size_greater_than: 1000}], expiration: [{days: 7}]"))
+                .assertNeedsLift(lift);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "lifecycle_rule {}, false", "dynamic \"lifecycle_rule\" { for_each = [1] }, false"})
+    void the_rules_in_a_bucket_count_only_if_they_were_written_there(String block, boolean lift) {
+        String address = "aws_s3_bucket.a";
+        String file = "resource \"aws_s3_bucket\" \"a\" {\nbucket = \"files\"\n@\n}\n";
+        Map<String, String> base = Map.of("main.tf", file.replace("@", block));
+        new GuardedPlan(address)
+                .has(address, inline(1, ""))
+                .creates(RULES, rule("files", DAY))
+                .written(base, base)
+                .assertNeedsLift(lift);
+        new GuardedPlan(address)
+                .updates(address, inline(7, ""), inline(8, ""))
+                .written(base, Map.of("main.tf", file.replace("@", "lifecycle_rule {}")))
+                .assertNeedsLift(lift);
+        new GuardedPlan(address)
+                .updates(address, inline(7, ""), inline(7, ""))
+                .written(base, base)
+                .assertNeedsLift(false);
+    }
+
+    @Test
+    void an_age_that_derives_from_a_secret_is_in_no_finding_and_no_lift() {
+        GuardedPlan plan = bucket().has("random_password.db", "{id: none, result: Planted0Example7}")
+                .creates(RULES, rule("files", "expiration: [{days: 817}]"))
+                .written(Map.of("main.tf", ""), Map.of("main.tf", """
+                        resource "random_password" "db" {}
+                        resource "aws_s3_bucket_lifecycle_configuration" "files" {
+                          rule {
+                            expiration { days = can(regex("^P", random_password.db.result)) ? 817 : 818 }
+                          }
+                        }
+                        """));
+        VerdictFacts.Judged judged = plan.judge(plan.terms);
+        assertThat(plan.review()
+                        + judged.raw()
+                        + plan.lifts().getFirst().scope()
+                        + OutwardHarm.of(judged.seen(), "staging", any -> true)
+                                .getFirst()
+                                .scope())
+                .doesNotContain("817");
         plan.assertNeedsLift(true);
     }
 }

@@ -16,6 +16,13 @@ class DerivedSecretsTest {
                 resource "random_password" "db" { length = 16 }
                 resource "terraform_data" "copy" { input = substr(local.secret, 0, 1) }
                 data "aws_iam_policy_document" "echo" { policy_id = substr(local.secret, 0, 1) }
+                resource "random_shuffle" "letters" { input = split("", local.secret) }
+                resource "random_id" "start" { prefix = substr(local.secret, 0, 5) }
+                resource "random_id" "kept" { keepers = { password = local.secret } }
+                data "cloudinit_config" "boot" {
+                  part { content = local.secret }
+                }
+                data "aws_iam_policy_document" "copy" { policy_id = local.secret }
                 variable "users" { sensitive = true }
                 locals {
                   secret = random_password.db.result
@@ -52,6 +59,11 @@ class DerivedSecretsTest {
             module.spell["a"].bit | true
             [for m in module.spell : m.bit][0] | true
             terraform_data.copy.output | true
+            random_shuffle.letters.result[0] | true
+            random_id.start.hex | true
+            data.cloudinit_config.boot.rendered | true
+            random_id.kept.hex | false
+            data.aws_iam_policy_document.copy.json | false
             data.aws_iam_policy_document.echo.json | true
             keys({ (substr(local.secret, 0, 1)) = 1 })[0] | true
             module.spell["a"].size | false

@@ -23,6 +23,7 @@ import dev.holdpoint.core.verdict.input.GuardExemption;
 import dev.holdpoint.core.verdict.input.LiftScope;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.core.verdict.input.StateFacts;
+import dev.holdpoint.core.verdict.input.TestedBackup;
 import dev.holdpoint.review.derive.Disposal;
 import dev.holdpoint.review.derive.EffectivePolicies;
 import dev.holdpoint.review.engine.PlanJson;
@@ -169,5 +170,24 @@ class LiftCasesTest {
     void a_lift_names_each_column() throws IOException {
         assertThat(lifts("lift-columns-dropped").getFirst().scope().attributes())
                 .containsExactlyInAnyOrder("schema.name: customer", "schema.name: total");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FIRST, true", "SECOND, false"})
+    void without_maintenance_a_dropped_column_needs_a_backup_from_edition_2(Edition edition, boolean without)
+            throws IOException {
+        String name = "lift-columns-dropped";
+        EffectivePolicy terms = terms(name).withEdition(edition).withMaintenance(false);
+        assertThat(Checks.judge(input(name, terms)).toString().contains("--no-backup"))
+                .isEqualTo(without);
+        for (Optional<TestedBackup> backup : List.of(
+                Optional.<TestedBackup>empty(),
+                Optional.of(new TestedBackup("gs://vault/dump", Instant.EPOCH, Instant.EPOCH)))) {
+            EffectivePolicy lifted = GuardedPlan.lifted(
+                    terms,
+                    lifts(name),
+                    it -> new GuardExemption(Instant.EPOCH, backup, Optional.empty(), Optional.empty()));
+            assertThat(passes(name, lifted)).isEqualTo(without || backup.isPresent());
+        }
     }
 }

@@ -66,7 +66,8 @@ final class ActsLater implements Check {
                             .filter(acts -> !(acts.getValue().equals(Exposed.UNKNOWN)
                                     && acts.getKey().equals(AIM)
                                     && isTool(seen, one)))
-                            .map(acts -> "`" + acts.getKey() + "` " + becomes(one, acts.getKey(), acts.getValue()))
+                            .map(acts ->
+                                    "`" + acts.getKey() + "` " + becomes(seen, one, acts.getKey(), acts.getValue()))
                             .toList();
             if (!armed.isEmpty()) {
                 found.add(RULE.ask(Tier.HIGH)
@@ -137,8 +138,11 @@ final class ActsLater implements Check {
     }
 
     /** What a schedule hands over may be secret as a whole. */
-    private static String becomes(ClassifiedChange one, String path, String value) {
-        boolean hidden = one.action().after().at(path).stream().anyMatch(Value.Secret.class::isInstance);
+    private static String becomes(CheckInput seen, ClassifiedChange one, String path, String value) {
+        boolean hidden = seen.traced()
+                .shown(one.action())
+                .flatMap(it -> it.after().at(path).stream())
+                .anyMatch(Value.Secret.class::isInstance);
         Value before = one.stood();
         boolean stays = !before.isEmpty()
                 && path.indexOf('.') >= 0

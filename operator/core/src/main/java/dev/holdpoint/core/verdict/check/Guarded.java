@@ -181,11 +181,15 @@ final class Guarded implements Check {
         return !(seen.terms().edition().includes(Edition.SECOND) && seen.terms().maintenance())
                 && lift.waiver().isEmpty()
                 && lift.scope().map(it -> it.attributes().isEmpty()).orElse(true)
-                && !requiresBackup(lien);
+                && !requiresBackup(seen, lien);
     }
 
-    private static boolean requiresBackup(GuardMatches.Lien lien) {
-        return lien.lifts().harms().stream().anyMatch(it -> it.backup() == Harm.Backup.REQUIRED);
+    private static boolean requiresBackup(CheckInput seen, GuardMatches.Lien lien) {
+        return lien.lifts().harms().stream()
+                .anyMatch(it -> it.backup() == Harm.Backup.REQUIRED
+                        || (it.kind() == LiftScope.Kind.DELETE_DATA
+                                && it.losesData()
+                                && seen.terms().edition().includes(Edition.SECOND)));
     }
 
     private static Finding finding(CheckInput seen, ClassifiedChange one, GuardMatches.Lien lien) {
@@ -223,20 +227,23 @@ final class Guarded implements Check {
                 .saw(saw)
                 .requester(
                         "Leave this resource as it is: revert the edit, or create the new resource under another address.",
-                        "If the edit is intended, ask the platform team to lift the guard" + howToLift(one, lien),
+                        "If the edit is intended, ask the platform team to lift the guard" + howToLift(seen, one, lien),
                         "After a lift, " + seen.background().requested().planAgain()
                                 + ": the lift applies only to changes opened after it.");
     }
 
-    private static String howToLift(ClassifiedChange one, GuardMatches.Lien lien) {
+    private static String howToLift(CheckInput seen, ClassifiedChange one, GuardMatches.Lien lien) {
         return CommandText.lift(lien.guard().name(), lien.address())
                 .map(command -> ": `" + command
                         + (one.action().effect() == Effect.FORGET
                                         || lien.lifts().effects().contains(LiftScope.Kind.DESTROY)
-                                        || requiresBackup(lien)
+                                        || requiresBackup(seen, lien)
                                 ? ""
                                 : " --no-backup")
-                        + "`")
+                        + "`"
+                        + (requiresBackup(seen, lien) && needsBackup(seen, lien)
+                                ? ", with a tested backup in `--backup`"
+                                : ""))
                 .orElse(" for this resource; see `holdpoint guard lift --help`.");
     }
 

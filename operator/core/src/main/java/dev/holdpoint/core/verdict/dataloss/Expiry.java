@@ -28,11 +28,14 @@ record Expiry(
 
     private static final BigDecimal ENOUGH_DAYS = BigDecimal.valueOf(30);
 
+    /** Other ages count from a version's creation, and may have passed by the time it is overwritten. */
+    private static final Set<String> SINCE_REPLACED = Set.of("days", "days_since_noncurrent_time");
+
     /** Whether it deletes only old versions, and leaves time to notice a mistake. */
     boolean isHousekeeping() {
         return oldVersions
                 && thresholds.entrySet().stream()
-                        .filter(it -> it.getKey().equals("age") || it.getKey().contains("days"))
+                        .filter(it -> SINCE_REPLACED.contains(it.getKey()))
                         .flatMap(it -> Quantity.of(it.getValue()).stream())
                         .anyMatch(days -> days.compareTo(ENOUGH_DAYS) >= 0);
     }

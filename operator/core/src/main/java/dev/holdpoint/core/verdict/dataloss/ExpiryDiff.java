@@ -16,6 +16,8 @@ final class ExpiryDiff {
     /** Beyond this many, a rule counts as new unless an old one has the same filters. */
     private static final int MAX_COMPARISONS = 1_000_000;
 
+    private static final String INLINE_RULES = "lifecycle_rule";
+
     private ExpiryDiff() {}
 
     static List<Expiry> added(CheckInput seen, ClassifiedChange one) {
@@ -55,13 +57,20 @@ final class ExpiryDiff {
         ExistingResources existing = ExistingResources.of(seen);
         Optional<String> link = one.facts().link();
         if (link.isEmpty()) {
-            return rules(Stream.concat(Stream.of(one), existing.expirySettingsOf(one)));
+            // Any edit writes all the rules again, so even one that looks unchanged loses its hidden filters.
+            boolean edited = !one.action()
+                    .before()
+                    .bare()
+                    .at(INLINE_RULES)
+                    .equals(seen.chosen(one).at(INLINE_RULES));
+            return rules(Stream.concat(
+                    Stream.of(one).filter(it -> !(edited && mirrorsRules(seen, it))), existing.expirySettingsOf(one)));
         }
         Value name = one.action().after().bare().at(link.get()).getFirst();
         if (name.equals(one.action().before().bare().at(link.get()).getFirst())) {
             return rules(Stream.of(one));
         }
-        // A bucket repeats the rules of its lifecycle configuration, but without some of their filters.
+
         List<ClassifiedChange> targets = name.plain().isEmpty()
                 ? List.of()
                 : existing.named(CloudTarget.linked(
@@ -69,7 +78,19 @@ final class ExpiryDiff {
                         .toList();
         List<ClassifiedChange> settings =
                 targets.stream().flatMap(existing::expirySettingsOf).toList();
-        return targets.size() == 1 ? rules((settings.isEmpty() ? targets : settings).stream()) : Stream.empty();
+        return targets.size() == 1
+                ? rules(settings.isEmpty() ? targets.stream().filter(it -> !mirrorsRules(seen, it)) : settings.stream())
+                : Stream.empty();
+    }
+
+    /** An S3 bucket repeats the rules that were set elsewhere, but without their size and version filters. */
+    private static boolean mirrorsRules(CheckInput seen, ClassifiedChange one) {
+        return one.action().type().equals("aws_s3_bucket")
+                && one.member().isEmpty()
+                && (rules(ExistingResources.of(seen).expirySettingsOf(one))
+                                .findAny()
+                                .isPresent()
+                        || !seen.traced().mayHaveSet(one.action(), INLINE_RULES));
     }
 
     private static Stream<ExpiryReader> rules(Stream<ClassifiedChange> resources) {

@@ -89,7 +89,9 @@ record ExpiryReader(ExpiryRule rule, Value block) {
 
     private Stream<Expiry> expiries(String age, boolean oldVersions) {
         SortedMap<String, String> thresholds = new TreeMap<>();
-        texts(set(age)).forEach(value -> thresholds.put(oldVersions ? "days" : name(age), value));
+        // Azure's age of a version includes its time as current data. A snapshot is never current.
+        boolean sinceReplaced = oldVersions && !age.endsWith("version.delete_after_days_since_creation");
+        texts(set(age)).forEach(value -> thresholds.put(sinceReplaced ? "days" : name(age), value));
         rule.least().stream()
                 .filter(path -> oldVersions || !isOfVersions(path))
                 .forEach(path -> texts(set(path)).forEach(value -> thresholds.put(name(path), value)));

@@ -211,7 +211,9 @@ public final class Harms {
     private Harm deletion(String path, String detail, String words, Harm.Backup backup) {
         boolean hidden = sensitive.computeIfAbsent(
                 path.split("\\.", 2)[0],
-                name -> Stream.of(action.before(), action.after())
+                name -> seen.traced()
+                        .shown(action)
+                        .flatMap(it -> Stream.of(it.before(), it.after()))
                         .flatMap(side -> side.at(name).stream())
                         .anyMatch(Marks::hides));
         return new Harm(LiftScope.Kind.DELETE_DATA, path, hidden ? "" : detail, words, backup);

@@ -52,7 +52,8 @@ public record CheckInput(
         List<ScanFinding> scan,
         List<CustomFinding> own,
         ResourceIndex made,
-        ChangeBackground background) {
+        ChangeBackground background,
+        TracedSources traced) {
     public CheckInput {
         classified = List.copyOf(classified);
         scan = List.copyOf(scan);
@@ -80,13 +81,27 @@ public record CheckInput(
                 List.of(),
                 List.of(),
                 new ResourceIndex(plan, classified),
-                ChangeBackground.NONE);
+                ChangeBackground.NONE,
+                TracedSources.NONE);
     }
 
     /** With the state under custody, and what the plan file says of its own. */
     public CheckInput on(StateFacts state, Optional<PriorState> start) {
         return new CheckInput(
-                plan, classified, terms, state, contents, source, quiet, start, intent, scan, own, made, background);
+                plan,
+                classified,
+                terms,
+                state,
+                contents,
+                source,
+                quiet,
+                start,
+                intent,
+                scan,
+                own,
+                made,
+                background,
+                traced);
     }
 
     /** With what the plan file holds, and what Git has for it. */
@@ -104,7 +119,8 @@ public record CheckInput(
                 scan,
                 own,
                 made,
-                background);
+                background,
+                traced);
     }
 
     /** With what Git has for it, where no plan file is at hand. */
@@ -122,7 +138,8 @@ public record CheckInput(
                 scan,
                 own,
                 made,
-                background);
+                background,
+                traced);
     }
 
     /** With what changed in the configuration and shows in no plan. */
@@ -140,12 +157,44 @@ public record CheckInput(
                 scan,
                 own,
                 made,
-                background);
+                background,
+                traced);
     }
 
     public CheckInput with(ChangeBackground facts) {
         return new CheckInput(
-                plan, classified, terms, registered, contents, source, quiet, madeOn, intent, scan, own, made, facts);
+                plan,
+                classified,
+                terms,
+                registered,
+                contents,
+                source,
+                quiet,
+                madeOn,
+                intent,
+                scan,
+                own,
+                made,
+                facts,
+                traced);
+    }
+
+    public CheckInput with(TracedSources sources) {
+        return new CheckInput(
+                plan,
+                classified,
+                terms,
+                registered,
+                contents,
+                source,
+                quiet,
+                madeOn,
+                intent,
+                scan,
+                own,
+                made,
+                background,
+                sources);
     }
 
     /** The same with more values marked as sensitive, for display. */
@@ -163,7 +212,8 @@ public record CheckInput(
                 scan,
                 own,
                 made,
-                background);
+                background,
+                traced);
     }
 
     /** The plan with the actions predicted from templates: for counts and display, never for comparison with a state or plan file. */
@@ -191,7 +241,8 @@ public record CheckInput(
                 scan,
                 own,
                 made,
-                background);
+                background,
+                traced);
     }
 
     /** With what the static scan found. */
@@ -209,7 +260,8 @@ public record CheckInput(
                 found,
                 own,
                 made,
-                background);
+                background,
+                traced);
     }
 
     /** With what the rules of your own policies found. */
@@ -227,7 +279,8 @@ public record CheckInput(
                 scan,
                 found,
                 made,
-                background);
+                background,
+                traced);
     }
 
     /** Strings that the registered state marks as sensitive. */

@@ -1,0 +1,35 @@
+package dev.holdpoint.core.verdict.input;
+
+import dev.holdpoint.core.plan.Address;
+import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.scan.DeclaredResource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Facts from the configurations before and after a change.
+ *
+ * @param base the resources that were declared before, by address without instance keys; empty without those files
+ * @param masked by address, the actions in which the values that derive from secrets are marked too
+ */
+public record TracedSources(
+        Optional<Supplier<Map<String, DeclaredResource>>> base, Map<String, List<PlannedAction>> masked) {
+    static final TracedSources NONE = new TracedSources(Optional.empty(), Map.of());
+
+    /** False if the configuration before the change is known not to set this attribute. */
+    public boolean mayHaveSet(PlannedAction action, String attribute) {
+        return base.map(it -> it.get()
+                        .getOrDefault(Address.configured(action.stateAddress()), DeclaredResource.NOWHERE)
+                        .set()
+                        .contains(attribute))
+                .orElse(true);
+    }
+
+    /** The action as the review shows it, and any deposed objects at its address. */
+    public Stream<PlannedAction> shown(PlannedAction action) {
+        return masked.getOrDefault(action.address(), List.of(action)).stream();
+    }
+}
