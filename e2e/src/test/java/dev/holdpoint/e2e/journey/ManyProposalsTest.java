@@ -22,9 +22,10 @@ class ManyProposalsTest extends OnSharedInstallation {
 
     private void approveOnce(int count, int mostPlans) throws IOException {
         takeStacks("busy");
-        stack = folder + "-prod";
+
         file = folder + "/prod/main.tf";
-        apply(pullRequest(ada.type(AS_AGENT + " --reapply --stack " + stack)), "10 to add");
+        write(folder + "/prod/owner.tf", resource("owner", "platform"));
+        apply(propose("Create the services"), "11 to add");
         Map<String, String> changes = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
             branch(folder + "-" + i);
