@@ -147,8 +147,9 @@ class ChangeBuilderTest {
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.path()).isEqualTo("infra/shop/main.tf");
-                    assertThat(finding.saw()).endsWith("by the change agents/size.");
-                    assertThat(finding.remedy()).contains("git pull", "holdpoint propose");
+                    assertThat(finding.saw()).endsWith("by the change agents/size (Merge).");
+                    assertThat(finding.remedy())
+                            .contains("git pull --rebase --autostash origin main", "holdpoint propose");
                 });
     }
 

@@ -18,8 +18,8 @@ record MergeConflicts(ThreeWayMerge merge, String fork, BaseBranch target) {
 
     List<EditFinding> findings(Requested requested) {
         String remedy = requested == Requested.PROPOSAL
-                ? "Bring your checkout up to date (`git pull --rebase --autostash`), resolve the conflict, and "
-                        + requested.revise() + "."
+                ? "Bring your checkout up to date (`git pull --rebase --autostash origin " + target.branch()
+                        + "`), resolve the conflict, and " + requested.revise() + "."
                 : "Merge " + target.branch() + " into the branch or rebase it, resolve the conflict, and push again.";
         List<EditFinding> findings = new ArrayList<>();
         for (String path : merge.conflicts()) {
@@ -65,10 +65,10 @@ record MergeConflicts(ThreeWayMerge merge, String fork, BaseBranch target) {
 
     private String name(String commit) {
         byte[] raw = merge.repository().commit(commit);
-        return CommitText.trailers(raw, ChangeMessage.CHANGE).stream()
-                .findFirst()
-                .map(change -> "the change " + EditRules.printable(change))
-                .orElseGet(() -> "commit " + commit.substring(0, SHORT_COMMIT) + " ("
-                        + EditRules.printable(CommitText.subject(raw)) + ")");
+        List<String> changes = CommitText.trailers(raw, ChangeMessage.CHANGE);
+        return (changes.size() == 1
+                        ? "the change " + EditRules.printable(changes.getFirst())
+                        : "commit " + commit.substring(0, SHORT_COMMIT))
+                + " (" + EditRules.printable(CommitText.subject(raw)) + ")";
     }
 }

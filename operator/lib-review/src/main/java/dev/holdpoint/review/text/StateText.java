@@ -96,8 +96,10 @@ record StateText(ChangeStatus status) {
         if (ApproverCommand.awaitsOtherStack(status)) {
             return "Waiting for an approver of another stack";
         }
-        if (status.line != null && !status.round.equals(status.countedRound) && status.outdatedSince == null) {
-            return "Planned again, checking the approvals";
+        if ((status.line != null || status.rejections != null)
+                && !status.round.equals(status.countedRound)
+                && status.outdatedSince == null) {
+            return "Planned again, checking earlier decisions";
         }
         return (status.outdatedSince == null ? "Waiting for approval" : "Outdated plan, waiting for approval")
                 + (status.approvals == null ? "" : " (" + status.approvals.replace("/", " of ") + ")");
