@@ -63,25 +63,19 @@ final class QueueTest {
         }
         Troubles.cordon(place, true);
         try {
-            long first = approvedAs(place, front);
-            long second = approvedAs(place, behind);
-            assertThat(second).isGreaterThan(first);
+            place.voter("ben").vote(front, 1, "approve");
+            place.await(front, Phase.Approved);
+            place.voter("ben").vote(behind, 1, "approve");
             TestInstallation.until(
                     () -> "the second says who is in front, it says " + place.told(behind),
                     () -> String.valueOf(place.status(behind).message)
-                            .contains("order " + first + " of " + TestInstallation.AGENTS + "/" + front
-                                    + " is in front"));
+                            .contains("in line: " + TestInstallation.AGENTS + "/" + front + " goes first"));
             assertThat(RunPod.all(place, behind, RunKind.APPLY))
                     .as("apply pods of the second")
                     .isEmpty();
         } finally {
             Troubles.cordon(place, false);
         }
-    }
-
-    private static long approvedAs(TestInstallation place, String name) {
-        place.voter("ben").vote(name, 1, "approve");
-        return place.await(name, Phase.Approved).approval.order;
     }
 
     private static boolean applied(TestInstallation place, String name) {

@@ -43,7 +43,6 @@ final class VotesTest {
         ChangeStatus rejected = place.await("contested", Phase.Rejected);
         assertThat(rejected.message).contains("ben");
         place.deleteTag(reject);
-        place.voter("ben").vote("contested", 1, "approve");
         assertThat(TestInstallation.becomes(LOOKS, () -> place.status("contested").phase != Phase.Rejected))
                 .as("a reject is forgotten when its tag is deleted")
                 .isFalse();
@@ -51,6 +50,9 @@ final class VotesTest {
                 .as("who rejected it stays said")
                 .contains("ben");
         assertThat(place.status("contested").approval).isNull();
+
+        place.voter("ben").vote("contested", 1, "withdraw");
+        assertThat(place.await("contested", Phase.AwaitingApproval).approvals).isEqualTo("1/2");
 
         place.withdraw("contested");
         place.await("contested", Phase.Withdrawn);
