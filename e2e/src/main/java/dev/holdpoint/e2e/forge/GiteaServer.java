@@ -245,6 +245,9 @@ public final class GiteaServer {
                 ISSUE_INDEXER_TYPE = db
                 [queue]
                 TYPE = channel
+                ; The default type. The in-memory queue can stop checking a pull request for good.
+                [queue.pr_patch_checker]
+                TYPE = level
                 [webhook]
                 ALLOWED_HOST_LIST = loopback, private
                 [actions]

@@ -89,7 +89,9 @@ record BranchWait(Optional<String> head, List<UnmetRule> unmet) {
                     case CHECK_PENDING, CHECK_MISSING, OUTDATED -> Actor.HOLDPOINT;
                     case CHECK_FAILED, CHANGES_REQUESTED, DRAFT, MERGE_REFUSED -> Actor.REQUESTER;
                     case REVIEWS -> Actor.APPROVERS;
-                    case SETTINGS, UNKNOWN -> Actor.PLATFORM;
+                    case SETTINGS -> Actor.PLATFORM;
+                    // After each merge, the forge checks the next pull request in line again.
+                    case UNKNOWN -> rule.equals(UnmetRule.CHECKING) ? Actor.HOLDPOINT : Actor.PLATFORM;
                 })
                 .min(Comparator.comparingInt(
                         List.of(Actor.REQUESTER, Actor.PLATFORM, Actor.APPROVERS, Actor.HOLDPOINT)::indexOf))
