@@ -23,7 +23,7 @@ public record Overwrite(String path, boolean restores) {
     private static final Pattern RESTORES =
             Pattern.compile("(?i)(?!.*fast_snapshot_restore$).*restore(_?job|_?request|_?task)?$");
 
-    /** From what a thing is restored; not for how long it could be. */
+    /** Attributes that name the source of a restore, not a retention period. */
     private static final Pattern SOURCE = Pattern.compile(
             "(.+_)?restore_((to_|from_)?(point_in_time|backup|snapshot|time|date|source|latest)(_.+)?|context)|backupdr_backup");
 
