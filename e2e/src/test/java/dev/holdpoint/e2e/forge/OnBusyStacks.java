@@ -49,6 +49,7 @@ abstract class OnBusyStacks extends OnSeveralStacks {
     @BeforeEach
     void createResources() throws Exception {
         install(false, true, OnBusyStacks::adjust);
+        stacks.eventDriven = true;
         copy = cloneAs("ada");
         String resources = IntStream.range(0, RESOURCES)
                 .mapToObj(i -> "\nresource \"terraform_data\" \"r" + i + "\" {\n  input = \"0\"\n}\n")

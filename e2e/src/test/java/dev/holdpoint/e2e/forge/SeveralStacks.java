@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
@@ -11,10 +12,12 @@ import dev.holdpoint.attestor.AttestorWiring;
 import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.controller.ControllerWiring;
 import dev.holdpoint.e2e.runner.EnginePods;
+import dev.holdpoint.git.RecentRefs;
 import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunApi.RunPod;
 import dev.holdpoint.ports.RunKind;
@@ -26,6 +29,7 @@ import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.RoleQueues;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -34,6 +38,7 @@ import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.runner.gate.ShopGate;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.PendingSettings;
+import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -46,6 +51,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -66,22 +72,32 @@ final class SeveralStacks {
     /** The runs that the test lets start. */
     Predicate<RunRequest> playing = run -> true;
 
+    /** Whether only the roles' own polls, wakes and delays start reconciles. Otherwise each turn reconciles every change. */
+    boolean eventDriven;
+
     private final ShopWorld world;
     private final HostedRepository hosted;
     private final EnginePods pods;
+    private final Ports usual;
     private final Ports ports;
     private ControllerWiring controller;
     private AttestorWiring attestor;
+    private RoleQueues queues;
 
     SeveralStacks(ForgeShop shop, Path folder) {
         world = shop.world;
         hosted = shop.hosted;
         pods = new EnginePods(folder);
-        Ports usual = shop.roles.with(world.ports().plans(), world.ports().stateStore());
-        ports = new Ports(
+        usual = shop.roles.with(world.ports().plans(), world.ports().stateStore());
+        ports = ports(usual.repositories());
+        restart();
+    }
+
+    private Ports ports(Function<ChangeRepository, Repository> repositories) {
+        return new Ports(
                 usual.settings(),
                 usual.settingsVerifier(),
-                usual.repositories(),
+                repositories,
                 usual.ledgers(),
                 usual.plans(),
                 usual.grants(),
@@ -93,26 +109,34 @@ final class SeveralStacks {
                 usual.admissionHealth(),
                 SecretStore.NONE,
                 Optional.empty());
-        restart();
     }
 
-    /** Starts operator and attestor anew, with nothing in memory. */
-    void restart() {
-        RoleDependencies parts = new RoleDependencies(
+    private RoleDependencies dependencies(Ports own) {
+        return new RoleDependencies(
                 world.kube.client(),
-                ports,
+                own,
                 OperatorSignatures::good,
                 Duration.ofMinutes(1),
                 Runnable::run,
                 Forges.NONE,
                 Lister.uncached(world.kube.client()));
+    }
+
+    /** Starts operator and attestor anew, with nothing in memory. */
+    void restart() {
+        Repository source = ports.repositories().apply(world.repository());
+        Repository recent = new RecentRefs(
+                source,
+                Duration.ofSeconds(1),
+                () -> Duration.between(Shop.NOW, world.now).toNanos());
         Forge ofOperator = hosted.forge("operator");
         Forge ofAttestor = hosted.forge("attestor");
-        controller = new ControllerWiring(parts.with(any -> ofOperator), world.shop.key("ada"));
-        Ledger ledger = new GitLedger(
-                ports.repositories().apply(world.repository()), world.shop.root(), world.shop.key("attestor"));
+        controller = new ControllerWiring(
+                dependencies(ports(any -> eventDriven ? recent : source)).with(any -> ofOperator),
+                world.shop.key("ada"));
+        Ledger ledger = new GitLedger(source, world.shop.root(), world.shop.key("attestor"));
         attestor = new AttestorWiring(
-                parts.with(any -> ofAttestor),
+                dependencies(ports).with(any -> ofAttestor),
                 any -> {
                     ledger.read(Optional.empty());
                     return ledger;
@@ -120,6 +144,12 @@ final class SeveralStacks {
                 new PendingSettings(new CanonicalSettings(), world.shop.root()),
                 RecoveryPointLookups.none(world.ports().steady()),
                 Optional.empty());
+        queues = new RoleQueues(
+                world.changes(),
+                world.ports().steady(),
+                controller.reconciler(),
+                attestor.reconciler(),
+                controller.pullRequests());
     }
 
     /** Two people sign a new stack, whose folder has its name. */
@@ -184,7 +214,7 @@ final class SeveralStacks {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** The runs that wait are played, then each role reconciles each change. */
+    /** The runs that wait are played, then the roles poll and reconcile. */
     void work() throws IOException, InterruptedException {
         for (RunRequest run : runs.waiting()) {
             if (playing.test(run) && !waitsForPlan(run)) {
@@ -195,10 +225,17 @@ final class SeveralStacks {
         runs.created = ports.clock().instant();
         controller.takeInPullRequests(Runnable::run);
         attestor.pollForges();
-        for (ChangeReconciler role :
-                List.of(controller.reconciler(), attestor.reconciler(), controller.pullRequests())) {
-            changes().stream().filter(change -> !role.isOver(change)).forEach(change -> reconcile(role, change));
+        queues.inform();
+        if (eventDriven) {
+            hosted.advance(Duration.ofSeconds(2));
+            controller.watch().look();
+            attestor.watch().look();
+            controller.tendPlanQueue();
+        } else {
+            queues.wakeAll();
         }
+        List.of(controller.reconciler(), attestor.reconciler(), controller.pullRequests())
+                .forEach(queues::run);
     }
 
     /** A render pod starts beside its plan pod, which may fail and be started again. */
@@ -236,5 +273,6 @@ final class SeveralStacks {
             desk.deliver(pod, pods.product(run.kind(), given.get()));
         }
         runs.end(run);
+        queues.wake(run.change().name);
     }
 }

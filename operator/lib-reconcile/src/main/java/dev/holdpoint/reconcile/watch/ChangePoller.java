@@ -175,7 +175,7 @@ public final class ChangePoller implements Runnable {
     }
 
     /** The first look wakes all: what moved since their passes looked, nobody else would tell them. */
-    void look() {
+    public void look() {
         List<ChangeRepository> repositories = eyes.repositories().get();
         String settingsNow = eyes.settings().get();
         Map<String, String> statesNow = eyes.states().get();
