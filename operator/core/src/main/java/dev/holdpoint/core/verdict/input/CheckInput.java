@@ -19,6 +19,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -87,133 +88,45 @@ public record CheckInput(
 
     /** With the state under custody, and what the plan file says of its own. */
     public CheckInput on(StateFacts state, Optional<PriorState> start) {
-        return new CheckInput(
-                plan,
-                classified,
-                terms,
-                state,
-                contents,
-                source,
-                quiet,
-                start,
-                intent,
-                scan,
-                own,
-                made,
-                background,
-                traced);
+        return copy(it -> {
+            it.registered = state;
+            it.madeOn = start;
+        });
     }
 
     /** With what the plan file holds, and what Git has for it. */
     public CheckInput from(PlanContents file, Optional<StackSource> tree) {
-        return new CheckInput(
-                plan,
-                classified,
-                terms,
-                registered,
-                Optional.of(file),
-                tree,
-                quiet,
-                Optional.of(file.madeOn()),
-                intent,
-                scan,
-                own,
-                made,
-                background,
-                traced);
+        return copy(it -> {
+            it.contents = Optional.of(file);
+            it.source = tree;
+            it.madeOn = Optional.of(file.madeOn());
+        });
     }
 
     /** With what Git has for it, where no plan file is at hand. */
     public CheckInput written(StackSource tree) {
-        return new CheckInput(
-                plan,
-                classified,
-                terms,
-                registered,
-                contents,
-                Optional.of(tree),
-                quiet,
-                madeOn,
-                intent,
-                scan,
-                own,
-                made,
-                background,
-                traced);
+        return copy(it -> it.source = Optional.of(tree));
     }
 
     /** With what changed in the configuration and shows in no plan. */
     public CheckInput after(List<QuietChange> changes) {
-        return new CheckInput(
-                plan,
-                classified,
-                terms,
-                registered,
-                contents,
-                source,
-                Optional.of(changes),
-                madeOn,
-                intent,
-                scan,
-                own,
-                made,
-                background,
-                traced);
+        return copy(it -> it.quiet = Optional.of(changes));
     }
 
     public CheckInput with(ChangeBackground facts) {
-        return new CheckInput(
-                plan,
-                classified,
-                terms,
-                registered,
-                contents,
-                source,
-                quiet,
-                madeOn,
-                intent,
-                scan,
-                own,
-                made,
-                facts,
-                traced);
+        return copy(it -> it.background = facts);
     }
 
     public CheckInput with(TracedSources sources) {
-        return new CheckInput(
-                plan,
-                classified,
-                terms,
-                registered,
-                contents,
-                source,
-                quiet,
-                madeOn,
-                intent,
-                scan,
-                own,
-                made,
-                background,
-                sources);
+        return copy(it -> it.traced = sources);
     }
 
     /** The same with more values marked as sensitive, for display. */
     public CheckInput showing(Plan masked, List<ClassifiedChange> changes) {
-        return new CheckInput(
-                masked,
-                changes,
-                terms,
-                registered,
-                contents,
-                source,
-                quiet,
-                madeOn,
-                intent,
-                scan,
-                own,
-                made,
-                background,
-                traced);
+        return copy(it -> {
+            it.plan = masked;
+            it.classified = changes;
+        });
     }
 
     /** The plan with the actions predicted from templates: for counts and display, never for comparison with a state or plan file. */
@@ -228,59 +141,17 @@ public record CheckInput(
 
     /** With what was declared. */
     public CheckInput declaring(Optional<Intent> declared) {
-        return new CheckInput(
-                plan,
-                classified,
-                terms,
-                registered,
-                contents,
-                source,
-                quiet,
-                madeOn,
-                declared,
-                scan,
-                own,
-                made,
-                background,
-                traced);
+        return copy(it -> it.intent = declared);
     }
 
     /** With what the static scan found. */
     public CheckInput scanned(List<ScanFinding> found) {
-        return new CheckInput(
-                plan,
-                classified,
-                terms,
-                registered,
-                contents,
-                source,
-                quiet,
-                madeOn,
-                intent,
-                found,
-                own,
-                made,
-                background,
-                traced);
+        return copy(it -> it.scan = found);
     }
 
     /** With what the rules of your own policies found. */
     public CheckInput ruled(List<CustomFinding> found) {
-        return new CheckInput(
-                plan,
-                classified,
-                terms,
-                registered,
-                contents,
-                source,
-                quiet,
-                madeOn,
-                intent,
-                scan,
-                found,
-                made,
-                background,
-                traced);
+        return copy(it -> it.own = found);
     }
 
     /** Strings that the registered state marks as sensitive. */
@@ -354,5 +225,41 @@ public record CheckInput(
     /** Things that are gone afterwards. */
     public List<ClassifiedChange> lost() {
         return classified.stream().filter(ClassifiedChange::lost).toList();
+    }
+
+    private CheckInput copy(Consumer<Copy> edit) {
+        Copy it = new Copy();
+        edit.accept(it);
+        return new CheckInput(
+                it.plan,
+                it.classified,
+                terms,
+                it.registered,
+                it.contents,
+                it.source,
+                it.quiet,
+                it.madeOn,
+                it.intent,
+                it.scan,
+                it.own,
+                made,
+                it.background,
+                it.traced);
+    }
+
+    /** The components that a copy may replace. */
+    private final class Copy {
+        Plan plan = plan();
+        List<ClassifiedChange> classified = classified();
+        StateFacts registered = registered();
+        Optional<PlanContents> contents = contents();
+        Optional<StackSource> source = source();
+        Optional<List<QuietChange>> quiet = quiet();
+        Optional<PriorState> madeOn = madeOn();
+        Optional<Intent> intent = intent();
+        List<ScanFinding> scan = scan();
+        List<CustomFinding> own = own();
+        ChangeBackground background = background();
+        TracedSources traced = traced();
     }
 }
