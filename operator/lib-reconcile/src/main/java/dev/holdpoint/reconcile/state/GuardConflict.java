@@ -27,7 +27,7 @@ record GuardConflict(String stack, String guard, CloudResource resource, List<Ou
 
     /** False if only the names are known to be equal. */
     boolean isSure() {
-        return resource.globalNames().stream().anyMatch(IN_A_CLOUD.asMatchPredicate())
+        return (resource.isInTemplate() || resource.globalNames().stream().anyMatch(IN_A_CLOUD.asMatchPredicate()))
                 && harms.stream().anyMatch(it -> it.target().match(resource) == CloudTarget.Match.YES);
     }
 
@@ -49,6 +49,9 @@ record GuardConflict(String stack, String guard, CloudResource resource, List<Ou
                             + lift);
         }
         String instead = switch (first.target()) {
+            case CloudTarget.Same same
+            when same.resource().isInTemplate() ->
+                "To drop this template's duplicate, first apply `DeletionPolicy: Retain` to it.";
             case CloudTarget.Same same ->
                 "To drop this stack's duplicate, use a `removed` block with `destroy = false`.";
             case CloudTarget.Linked linked -> "Make this edit in " + stack + ".";

@@ -254,4 +254,20 @@ class DataExpiryTest {
                 .doesNotContain("817");
         plan.assertNeedsLift(true);
     }
+
+    /** Otherwise a second change could declare the bucket's copy of the rule, and a third one edit it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        forget | filter: [{object_size_greater_than: 1000}], expiration: [{days: 7}] | true
+        forget | filter: [{and: [{object_size_less_than: 1000}]}], expiration: [{days: 7}] | true
+        forget | noncurrent_version_expiration: [{noncurrent_days: 7, newer_noncurrent_versions: 3}] | true
+        forget | noncurrent_version_expiration: [{noncurrent_days: 30, newer_noncurrent_versions: 3}] | false
+        forget | filter: [{prefix: tmp/, object_size_greater_than: 0, object_size_less_than: 0}], expiration: [{days: 7}] | false
+        forget | filter: [{object_size_greater_than: 1000}], transition: [{days: 7}] | false
+        delete | filter: [{object_size_greater_than: 1000}], expiration: [{days: 7}] | false
+        """)
+    void forgetting_a_filter_that_the_bucket_does_not_show_needs_a_lift(String action, String rule, boolean lift) {
+        bucket().with(RULES, GuardedPlan.yaml(rule("files", rule)), null, action)
+                .assertNeedsLift(lift);
+    }
 }

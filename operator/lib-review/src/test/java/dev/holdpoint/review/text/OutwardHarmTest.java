@@ -27,6 +27,9 @@ class OutwardHarmTest {
             - {mode: managed, type: aws_db_instance, name: a, instances: [{attributes: {id: db-1, identifier: db, arn: 'arn:aws:rds:eu-west-1:111:db:db'}}]}
             - {mode: managed, type: aws_secretsmanager_secret, name: a, instances: [{attributes: {id: s, arn: 'arn:aws:secretsmanager:eu-west-1:111:secret:s'}}]}
             - {mode: managed, type: aws_cognito_user_pool, name: a, instances: [{attributes: {id: p1, name: customers, arn: 'arn:aws:cognito-idp:eu-west-1:111:userpool/p1'}}]}
+            - {mode: managed, type: aws_cloudformation_stack, name: a, instances: [{attributes: {id: 'arn:aws:cloudformation:eu-west-1:111:stack/live/1', parameters: {Stage: live}, template_body: '{Parameters: {Stage: {Type: String}}, Resources: {
+                Mail: {Type: AWS::SQS::Queue, Properties: {QueueName: !Sub "${Stage}-mail"}}, Unnamed: {Type: AWS::SQS::Queue},
+                Photos: {Type: AWS::S3::Bucket, Properties: {BucketName: photos}}}}'}}]}
             - {mode: managed, type: google_sql_database, name: a, instances: [{attributes: {id: projects/p/instances/live/databases/shop, name: shop, project: p, instance: live}}]}
             """).toString().getBytes(StandardCharsets.UTF_8))
                     .orElseThrow());
@@ -39,6 +42,19 @@ class OutwardHarmTest {
             create | aws_sqs_queue | name: jobs | 111 | MAYBE
             create | aws_sqs_queue | name: UNKNOWN, name_prefix: jobs | 111 | NO
             create | aws_sqs_queue | name: other, region: eu-west-1 | 111 | NO
+            create | aws_sqs_queue | name: live-mail, region: eu-west-1 | 111 | YES
+            create | aws_sqs_queue | name: live-mail, region: eu-west-1 | 222 | NO
+            create | aws_sqs_queue | name: live-mail | 111 | MAYBE
+            delete | aws_sqs_queue | id: x, name: live-mail, arn: 'arn:aws:sqs:eu-west-1:111:live-mail' | 111 | YES
+            delete | aws_sqs_queue | id: x, name: live-mail, arn: 'arn:aws:sqs:us-east-1:111:live-mail' | 111 | NO
+            delete | aws_sns_topic | id: x, name: live-mail, arn: 'arn:aws:sns:eu-west-1:111:live-mail' | 111 | NO
+            delete | awscc_s3_bucket | id: photos | 222 | YES
+            create | aws_s3_bucket_lifecycle_configuration | bucket: photos, rule: [{status: Enabled, expiration: [{days: 1}]}] | 222 | YES
+            create | aws_cloudformation_stack | region: eu-west-1, template_body: 'Resources: {Q: {Type: AWS::SQS::Queue, Properties: {QueueName: jobs}}}' | 111 | YES
+            create | aws_cloudformation_stack | region: eu-west-1, template_body: 'Resources: {Q: {Type: AWS::SQS::Queue, Properties: {QueueName: live-mail}}}' | 222 | NO
+            delete | aws_cloudformation_stack | id: 'arn:aws:cloudformation:eu-west-1:111:stack/b/2', template_body: 'Resources: {Q: {Type: AWS::SQS::Queue, Properties: {QueueName: jobs}}}' | 111 | YES
+            delete | aws_cloudformation_stack | id: 'arn:aws:cloudformation:eu-west-1:111:stack/b/2', template_body: 'Resources: {Q: {Type: AWS::SQS::Queue, DeletionPolicy: Retain, Properties: {QueueName: jobs}}}' | 111 | NO
+            delete | aws_cloudformation_stack | id: 'arn:aws:cloudformation:eu-west-1:111:stack/b/2', template_body: 'Resources: {Unnamed: {Type: AWS::SQS::Queue}}' | 111 | NO
             create | aws_cognito_user_pool | name: customers, region: eu-west-1 | 111 | NO
             create | google_sql_database | name: shop, project: p, instance: staging | 111 | NO
             create | aws_s3_object | bucket: files, key: files | 111 | NO

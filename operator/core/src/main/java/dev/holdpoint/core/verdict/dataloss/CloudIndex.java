@@ -5,6 +5,7 @@ import dev.holdpoint.core.plan.StateValues;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.core.verdict.template.StackExpansion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,13 +28,16 @@ public final class CloudIndex {
     public static CloudIndex of(Catalog catalog, StateValues state) {
         // Most resources of a type have equal facts, and the index may be kept for long.
         Map<TypeFacts, TypeFacts> shared = new HashMap<>();
-        return new CloudIndex(state.instances().stream()
-                .filter(PlannedAction::managed)
-                .map(it -> CloudResource.of(
-                        catalog,
-                        new ClassifiedChange(
-                                it, shared.computeIfAbsent(catalog.facts(it, it.address()), facts -> facts))))
-                .toList());
+        List<CloudResource> all = new ArrayList<>();
+        state.instances().stream().filter(PlannedAction::managed).forEach(it -> {
+            all.add(CloudResource.of(
+                    catalog,
+                    new ClassifiedChange(it, shared.computeIfAbsent(catalog.facts(it, it.address()), facts -> facts))));
+            if (StackExpansion.isStack(it)) {
+                TemplateMembers.deployedBy(catalog, it).forEach(all::add);
+            }
+        });
+        return new CloudIndex(all);
     }
 
     /** The resources that are the target, or may be, in the order of their addresses. */

@@ -85,6 +85,11 @@ public record CloudResource(
         return Address.type(address);
     }
 
+    /** Whether a CloudFormation template declares it. It then has a name, and no id. */
+    public boolean isInTemplate() {
+        return Address.stack(address).isPresent();
+    }
+
     /** The non-empty strings at the top level. */
     static Map<String, String> texts(Value values) {
         Map<String, String> texts = new HashMap<>();

@@ -30,6 +30,9 @@ public sealed interface CloudTarget {
     record Same(CloudResource resource) implements CloudTarget {
         @Override
         public Match match(CloudResource other) {
+            if (resource.isInTemplate() || other.isInTemplate()) {
+                return other.isInTemplate() ? byName(resource, other) : byName(other, resource);
+            }
             if (resource.type().equals(other.type())) {
                 return resource.identity()
                         .flatMap(own -> other.identity()
@@ -39,6 +42,13 @@ public sealed interface CloudTarget {
             }
             return sharesGlobalName(other) && !isPart(resource, other) && !isPart(other, resource)
                     ? Match.YES
+                    : Match.NO;
+        }
+
+        private static Match byName(CloudResource any, CloudResource inTemplate) {
+            return any.type().replace("awscc_", "aws_").equals(inTemplate.type())
+                            && any.names().containsAll(inTemplate.names())
+                    ? compare(any.scope(), inTemplate)
                     : Match.NO;
         }
 

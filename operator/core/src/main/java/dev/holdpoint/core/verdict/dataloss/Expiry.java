@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * The data that one rule deletes, independent of the rule's name and syntax.
@@ -38,6 +39,12 @@ record Expiry(
                         .filter(it -> SINCE_REPLACED.contains(it.getKey()))
                         .flatMap(it -> Quantity.of(it.getValue()).stream())
                         .anyMatch(days -> days.compareTo(ENOUGH_DAYS) >= 0);
+    }
+
+    /** Whether it spares objects by their size or their number of versions, which an S3 bucket's own rules cannot express. */
+    boolean hasSizeOrVersionFilter() {
+        return Stream.concat(thresholds.keySet().stream(), filters.keySet().stream())
+                .anyMatch(name -> name.startsWith("object_size_") || name.equals("newer_noncurrent_versions"));
     }
 
     /** Whether this rule deletes all that the other one does, and no later. */

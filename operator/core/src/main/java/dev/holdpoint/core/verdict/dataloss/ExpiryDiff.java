@@ -49,6 +49,14 @@ final class ExpiryDiff {
                 .toList();
     }
 
+    /** Once a lifecycle configuration is forgotten, no plan shows these filters, or that an edit of the bucket drops them. */
+    static Optional<Expiry> filteredUnseen(ClassifiedChange forgotten) {
+        return rules(Stream.of(forgotten))
+                .flatMap(ExpiryReader::expiries)
+                .filter(it -> it.hasSizeOrVersionFilter() && !it.isHousekeeping())
+                .findFirst();
+    }
+
     private static String scope(Expiry expiry) {
         return expiry.oldVersions() + expiry.prefix() + expiry.filters();
     }

@@ -87,7 +87,8 @@ public final class GuardMatches {
                 ? Stream.empty()
                 : Stream.concat(
                         harms.toDuplicates().stream().flatMap(it -> duplicates(one, it)),
-                        harms.toConfigured().stream().flatMap(this::configured));
+                        Stream.concat(harms.toConfigured().stream(), harms.byForgetting().stream())
+                                .flatMap(this::configured));
     }
 
     private Stream<Lien> duplicates(ClassifiedChange one, Harms.Aimed aimed) {

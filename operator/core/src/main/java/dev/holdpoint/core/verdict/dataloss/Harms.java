@@ -4,6 +4,7 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Exposed;
 import dev.holdpoint.core.verdict.catalog.Phrase;
 import dev.holdpoint.core.verdict.input.CheckInput;
@@ -90,10 +91,14 @@ public final class Harms {
     /** The harms to its own resource that matter wherever else that resource is managed. */
     Optional<Aimed> toDuplicates() {
         List<Harm> harms = own().stream().filter(Harm::reachesCloud).toList();
-        return harms.isEmpty() || one.member().isPresent()
-                ? Optional.empty()
-                : Optional.of(new Aimed(
-                        new CloudTarget.Same(CloudResource.of(seen.terms().catalog(), one)), harms));
+        if (harms.isEmpty()) {
+            return Optional.empty();
+        }
+        Catalog catalog = seen.terms().catalog();
+        Optional<CloudResource> resource = one.member().isPresent()
+                ? TemplateMembers.existing(catalog, one)
+                : Optional.of(CloudResource.of(catalog, one));
+        return resource.map(it -> new Aimed(new CloudTarget.Same(it), harms));
     }
 
     /** The harms to the resources that it configures. */
@@ -127,6 +132,23 @@ public final class Harms {
         return found;
     }
 
+    /** The harm of forgetting a setting that the guard needs to compare later edits. Only this stack's guards have relied on it. */
+    Optional<Aimed> byForgetting() {
+        return one.facts()
+                .link()
+                .filter(any -> action.effect() == Effect.FORGET)
+                .flatMap(link -> aim(
+                        link,
+                        action.before(),
+                        ExpiryDiff.filteredUnseen(one).stream()
+                                .map(it -> new Harm(
+                                        LiftScope.Kind.UNPROTECT,
+                                        it.path(),
+                                        "",
+                                        "stop managing the size or version filter of its expiry rule, which a later edit could then drop unseen",
+                                        Harm.Backup.NOT_NEEDED))));
+    }
+
     private List<String> links() {
         if (one.facts().link().isPresent() || !(action.after().bare() instanceof Value.Fields(var fields))) {
             return one.facts().link().stream().toList();
@@ -148,15 +170,14 @@ public final class Harms {
     /** Creating a resource under a name that exists may adopt or overwrite that resource. */
     Optional<Aimed> byAdoption() {
         boolean arrives = action.effect() == Effect.CREATE || (action.effect().isReplace() && one.renamed());
-        return arrives
-                        && one.facts().holds().stateful()
-                        && one.member().isEmpty()
-                        && ResourceName.of(one, action.after().bare()).isPresent()
-                ? Optional.of(new Aimed(
-                        CloudTarget.created(seen, one),
-                        List.of(Harm.of(
-                                LiftScope.Kind.IMPORT, "take it over by creating a resource of the same name"))))
-                : Optional.empty();
+        if (!arrives || !one.facts().holds().stateful()) {
+            return Optional.empty();
+        }
+        Optional<CloudTarget> target = one.member().isPresent()
+                ? TemplateMembers.namesake(seen, one)
+                : ResourceName.of(one, action.after().bare()).map(any -> CloudTarget.created(seen, one));
+        return target.map(it -> new Aimed(
+                it, List.of(Harm.of(LiftScope.Kind.IMPORT, "take it over by creating a resource of the same name"))));
     }
 
     /** The expiry that the action adds. */
