@@ -25,6 +25,8 @@ import dev.holdpoint.core.plan.ResourceIdentity;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
 import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.state.HeldElsewhere;
 import dev.holdpoint.review.catalog.CatalogFiles;
@@ -335,5 +337,45 @@ class HeldElsewhereTest {
         shop.name(ShopAtWork.POD);
 
         assertThat(world.context(shop.change()).history().intent(Shop.STACK, 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"payments, false", "billing, true"})
+    void a_restarted_attestor_renders_the_plan_again_and_compares_it(String guarding, boolean released) {
+        planDestroys("");
+        new ShopAtWork(world).approve();
+        world.install(guardIn(guarding));
+        world.runs.sights.clear();
+        world.runs.started.clear();
+
+        ShopAtWork restarted = new ShopAtWork(world);
+        restarted.name(ShopAtWork.POD);
+        restarted.attest();
+        assertThat(world.context(restarted.change()).history().intent(Shop.STACK, 1))
+                .isEmpty();
+        assertThat(world.runs.started).extracting(RunRequest::kind).containsExactly(RunKind.RENDER);
+
+        restarted.render();
+        restarted.attest();
+        assertThat(restarted.change().getStatus().message)
+                .contains(released ? "about to take the lock" : "of the stack payments");
+        assertThat(world.context(restarted.change())
+                        .history()
+                        .intent(Shop.STACK, 1)
+                        .isPresent())
+                .isEqualTo(released);
+    }
+
+    @Test
+    void a_restarted_attestor_releases_at_once_if_no_other_stack_has_a_guard() {
+        planDestroys(ARN);
+        payments(ARN);
+        new ShopAtWork(world).approve();
+
+        ShopAtWork restarted = new ShopAtWork(world);
+        restarted.name(ShopAtWork.POD);
+
+        assertThat(world.context(restarted.change()).history().intent(Shop.STACK, 1))
+                .isPresent();
     }
 }

@@ -151,7 +151,7 @@ final class AttestPerformer {
         return Sha256.parse(seen.plan().orElseThrow().getSpec().digest);
     }
 
-    private static RunRequest render(int attempt, AttestorObservation seen) {
+    static RunRequest render(int attempt, AttestorObservation seen) {
         ChangeContext context = context(seen);
         return new RunRequest(
                 RunKind.RENDER,

@@ -51,6 +51,7 @@ final class AttestorRunApi implements RunApi {
                 : changes.byUid(pod.changeUid())
                         .filter(change -> change.getStatus() != null
                                 && (change.getStatus().phase == Phase.AwaitingApproval
+                                        || change.getStatus().phase == Phase.Approved
                                         || change.getStatus().phase == Phase.Rejected)
                                 && change.getStatus().round != null
                                 && change.getStatus().round == pod.round());

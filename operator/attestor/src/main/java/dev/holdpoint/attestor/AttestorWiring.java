@@ -83,23 +83,20 @@ public final class AttestorWiring {
                 ports.steady(),
                 new ForgeCheckpoints(parts.client(), "attestor", ports.clock()));
         StopRequests stops = new StopRequests(parts.forges(), changes, ports.clock());
-        AttestObserver observer = new AttestObserver(
-                ports,
-                new AttestorDependencies(
-                        branches,
-                        rounds,
-                        reports,
-                        new RoundJudge(parts.signatures(), new EarlierRevisions(changes)::includes),
-                        stops),
-                reviews,
-                changes);
+        AttestorDependencies shared = new AttestorDependencies(
+                branches,
+                rounds,
+                reports,
+                new RoundJudge(parts.signatures(), new EarlierRevisions(changes)::includes),
+                stops);
+        AttestObserver observer = new AttestObserver(ports, shared, reviews, changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
         SeenVersions versions = new SeenVersions(System::nanoTime);
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, versions);
         LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
         List<ApplyHold> holds = new ArrayList<>();
         holds.add(new PauseHold(ports.clock()));
-        holds.add(new OtherStacksHold(ports));
+        holds.add(new OtherStacksHold(ports, new OrderPreviews(ports, shared)));
         holds.add(new ProviderHold(parts.forges(), ports.clock()));
         holds.add(new StagingHold(changes, ports.clock()));
         holds.add(new BranchRulesHold(parts.forges(), changes, ports.clock()));

@@ -56,7 +56,7 @@ public final class AttestFlow {
             return outdated(seen);
         }
         return switch (seen.derived()) {
-            case PreviewCheck.None none -> rendering(seen);
+            case PreviewCheck.None none -> rendering(seen.render());
             case PreviewCheck.Gone gone -> gone(seen);
             case PreviewCheck.Differs differs -> alarm(differs.what());
             case PreviewCheck.Same same -> counting(seen);
@@ -112,8 +112,9 @@ public final class AttestFlow {
                 : waits("its branch is gone; a new round begins", Actor.HOLDPOINT);
     }
 
-    private static FlowDecision<AttestStep> rendering(AttestSnapshot seen) {
-        return switch (seen.render()) {
+    /** The next step towards the attestor's own rendering of a plan. */
+    public static FlowDecision<AttestStep> rendering(Run render) {
+        return switch (render) {
             case Run.NotStarted not ->
                 decision(
                         new AttestStep.StartRender(not.nextAttempt()),

@@ -59,6 +59,15 @@ public final class HeldElsewhere {
         this.ports = ports;
     }
 
+    /** Whether any plan could meet an objection: another stack has a state, and has guards or the plan imports. */
+    public boolean mayObject(ChangeContext context, boolean imports) {
+        return ports.stateStore().all().stream()
+                .filter(other -> new StateView(other).current().isPresent())
+                .map(other -> other.getSpec().stack)
+                .anyMatch(stack -> !stack.equals(context.stack())
+                        && (imports || !ports.settings().guards(stack).isEmpty()));
+    }
+
     /** The objections that no approval resolves. */
     public List<Objection> of(ChangeContext context, Preview preview) {
         return of(context, PlanReach.of(preview), stack -> true);
@@ -133,6 +142,7 @@ public final class HeldElsewhere {
                             new CloudTarget.Same(CloudResource.identified(catalog, one.getKey(), one.getValue()));
                     // Instance keys may be secret.
                     return theirs.find(target)
+                            .filter(it -> !it.isInTemplate())
                             .filter(it -> copy || target.match(it) == CloudTarget.Match.YES)
                             .limit(1)
                             .map(it -> objection(change, one.getKey(), stack, Address.configured(it.address())));
