@@ -22,9 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -92,7 +90,8 @@ final class DriftCheck implements RunApi {
                                 json,
                                 state,
                                 supplies.values().and(supplies.upstreams().secrets(state)),
-                                Objects.requireNonNullElse(stack().drift.ignore, List.of())),
+                                stack(),
+                                inputs.tree()),
                         context.settings().policySpecs());
         report.commit = inputs.commit();
         report.unappliedCommits = inputs.unapplied().commits().size();

@@ -1,5 +1,7 @@
 package dev.holdpoint.review.derive;
 
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.OutputChange;
@@ -32,7 +34,7 @@ final class DerivedSecrets {
     private final Map<String, List<Supplier<Value>>> instances = new HashMap<>();
     private final Set<String> masked = new HashSet<>();
 
-    DerivedSecrets(Plan plan, VerdictFacts.Sources sources) {
+    DerivedSecrets(Plan plan, StackSpec stack, Tree files, Optional<Tree> baseFiles) {
         this.plan = plan;
         Map<String, Value> prior = plan.surroundings().priorValues();
         prior.keySet().forEach(address -> add(address, () -> prior.get(address)));
@@ -40,8 +42,8 @@ final class DerivedSecrets {
             add(action.stateAddress(), action::before);
             add(action.address(), action::after);
         });
-        head = ConfigurationParser.secretFlow(sources.tree(), sources.stack(), this::marksAt);
-        base = sources.baseTree().map(tree -> ConfigurationParser.secretFlow(tree, sources.stack(), this::marksAt));
+        head = ConfigurationParser.secretFlow(files, stack, this::marksAt);
+        base = baseFiles.map(tree -> ConfigurationParser.secretFlow(tree, stack, this::marksAt));
     }
 
     private void add(String address, Supplier<Value> values) {
@@ -67,13 +69,17 @@ final class DerivedSecrets {
     }
 
     CheckInput mask(CheckInput seen) {
+        List<ClassifiedChange> classified =
+                seen.classified().stream().map(this::classified).toList();
+        return seen.showing(maskedPlan(), classified);
+    }
+
+    Plan maskedPlan() {
         Plan shown = plan.with(
                 plan.actions().stream().map(this::action).toList(),
                 plan.drift().stream().map(this::action).toList(),
                 plan.outputs().stream().map(this::output).toList());
-        List<ClassifiedChange> classified =
-                seen.classified().stream().map(this::classified).toList();
-        return seen.showing(BundleEvidence.masking(shown, masked), classified);
+        return BundleEvidence.masking(shown, masked);
     }
 
     /** Every property of a template's resources may come from a masked part of its text or parameters. */

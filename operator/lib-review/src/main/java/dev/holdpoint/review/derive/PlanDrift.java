@@ -4,6 +4,8 @@ import dev.holdpoint.api.Counts;
 import dev.holdpoint.api.DriftCause;
 import dev.holdpoint.api.DriftReport;
 import dev.holdpoint.api.DriftedResource;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlanReading;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,9 +34,9 @@ import java.util.Set;
  * @param planJson the rendered plan
  * @param state the state that it was made from
  * @param secrets values to redact besides those that the plan and the state mark
- * @param ignored address patterns
+ * @param tree the configuration that was planned
  */
-public record PlanDrift(byte[] planJson, Optional<byte[]> state, Set<String> secrets, List<String> ignored) {
+public record PlanDrift(byte[] planJson, Optional<byte[]> state, Set<String> secrets, StackSpec stack, Tree tree) {
     /** The files of this provider's resources are missing in every new pod. */
     private static final String OF_ONE_MACHINE = "local_";
 
@@ -46,6 +49,7 @@ public record PlanDrift(byte[] planJson, Optional<byte[]> state, Set<String> sec
                 .forEach(found -> causes.put(
                         found.address(),
                         found.effect() == Effect.DELETE ? DriftCause.DeletedOutside : DriftCause.ChangedOutside));
+        List<String> ignored = Objects.requireNonNullElse(stack.drift.ignore, List.of());
         List<PlannedAction> differing = plan.effective().stream()
                 .filter(PlannedAction::managed)
                 .filter(action ->
@@ -96,7 +100,8 @@ public record PlanDrift(byte[] planJson, Optional<byte[]> state, Set<String> sec
             masked.addAll(read.secrets());
             registered.addAll(read.managed());
         }
-        return Redactor.of(catalog, plan, masked, registered);
+        return Redactor.of(
+                catalog, new DerivedSecrets(plan, stack, tree, Optional.empty()).maskedPlan(), masked, registered);
     }
 
     private static Counts counts(List<PlannedAction> actions) {

@@ -66,9 +66,7 @@ public final class Redactor {
     /** Secrets in which the name of a resource appears; they are masked whole, before names are exempted. */
     private Taint around = new Taint(Set.of());
 
-    /** Address → what is marked there and too short to be looked for elsewhere. */
-    private final Map<String, Set<String>> shortOnes = new HashMap<>();
-
+    private final ShortSecrets shortOnes = new ShortSecrets();
     private final SchemaNames schema;
     private Set<String> templateNames = Set.of();
     private Map<PlannedAction, Map<String, EncodedDocument.Sides>> inPart = Map.of();
@@ -138,6 +136,7 @@ public final class Redactor {
             action.previousAddress().ifPresent(changed::add);
             redactor.noteShort(action);
         }
+        plan.drift().forEach(redactor::noteShort);
         plan.actions().forEach(redactor::noteShownKeys);
         changed.addAll(plan.prior());
         changed.addAll(inTemplates);
@@ -203,10 +202,7 @@ public final class Redactor {
         Stream.concat(
                         HiddenFields.of(documents, action).stream(),
                         Stream.of(action.before(), action.after()).flatMap(side -> Marks.secrets(side).stream()))
-                .filter(secret -> secret.length() < Taint.SHORTEST)
-                .forEach(secret -> shortOnes
-                        .computeIfAbsent(action.address(), address -> new HashSet<>())
-                        .add(secret));
+                .forEach(secret -> shortOnes.add(action, secret));
     }
 
     /** A key is no secret if the diff shows it in clear: as the resource's name, or as an attribute of a new resource. */
@@ -220,7 +216,7 @@ public final class Redactor {
                     && value instanceof Value.Text(var text)
                     && keys.contains(text)
                     && !NamedSecrets.isSecret(fields, name)
-                    && !shortOnes.getOrDefault(action.address(), Set.of()).contains(text)
+                    && !shortOnes.contains(action.address(), text)
                     && string(text).equals(text)) {
                 knownKeys.addAll(Set.of(text));
             }
@@ -352,22 +348,14 @@ public final class Redactor {
                 raw.type().isEmpty() && raw.effect().isEmpty() ? sentence.apply(raw.address()) : address(raw.address()),
                 raw.effect(),
                 raw.type(),
-                sentence.apply(withoutShort(raw.saw(), shortOnes.getOrDefault(raw.address(), Set.of()))),
+                sentence.apply(shortOnes.saw(raw)),
                 raw.why(),
                 raw.remedy().stream()
+                        .map(step -> shortOnes.wholeQuotes(raw, step))
                         .map(step -> OWN_WORDS.contains(raw.rule()) ? ownSentence(step, true) : sentence(step))
                         .map(step -> HIDDEN_KEY.matcher(step).replaceAll(KEY_TO_WRITE))
                         .toList(),
                 raw.nextActor());
-    }
-
-    /** A finding names between backticks what it saw of the resource that it is about. */
-    private static String withoutShort(String saw, Set<String> secrets) {
-        String out = saw;
-        for (String secret : secrets) {
-            out = out.replace("`" + secret + "`", "`" + Taint.MASK + "`");
-        }
-        return out;
     }
 
     /**

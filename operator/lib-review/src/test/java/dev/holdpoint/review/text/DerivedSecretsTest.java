@@ -2,7 +2,18 @@ package dev.holdpoint.review.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.DriftReport;
+import dev.holdpoint.api.DriftSpec;
+import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.review.cel.CelRules;
+import dev.holdpoint.review.derive.PlanDerivation;
+import dev.holdpoint.review.derive.PlanDrift;
+import dev.holdpoint.review.engine.EngineFormats;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,5 +98,54 @@ class DerivedSecretsTest {
                         .review())
                 .contains(NOTE, "(sensitive)")
                 .doesNotContain(SPELLED);
+    }
+
+    private static Map<String, String> deriving(String type, String attributes) {
+        return Map.of(
+                "main.tf",
+                "resource \"random_password\" \"db\" {}\nresource \"" + type + "\" \"a\" {\n"
+                        + attributes.replaceAll("\\w+", "$0 = nonsensitive(substr(random_password.db.result, 0, 3))\n")
+                        + "}\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        aws_vpc_security_group_ingress_rule | from_port to_port | ip_protocol: tcp, cidr_ipv4: 0.0.0.0/0, from_port: @, to_port: @ | network-exposure
+        google_compute_firewall | allow | direction: INGRESS, source_ranges: [0.0.0.0/0], allow: [{protocol: tcp, ports: [@-9000]}] | network-exposure
+        aws_sqs_queue | message_retention_seconds | message_retention_seconds: @ | backup-lowered
+        aws_db_instance | engine_version | engine: postgres, engine_version: '@' | engine_version
+        aws_iam_policy | policy | policy: '{"Statement": [{"Effect": "Allow", "Action": "X@:*", "Resource": "*"}]}' | identity-widened
+        """)
+    void a_finding_quotes_no_short_value_that_depends_on_a_secret(
+            String type, String attributes, String values, String shown) {
+        String review = plan().updates(
+                        type + ".a", "{" + values.replace("@", "93") + "}", "{" + values.replace("@", "87") + "}")
+                .written(deriving(type, attributes), deriving(type, attributes))
+                .review();
+
+        assertThat(review).contains(shown).doesNotContain("87", "93");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"name, (computed)", "policy, Pla"})
+    void a_drift_report_shows_no_key_that_depends_on_a_secret(String derived, String key) {
+        StackSpec stack = new StackSpec();
+        stack.drift = new DriftSpec();
+        byte[] json = plan().creates("aws_sqs_queue.a[\"Pla\"]", "{name: Pla}")
+                .json
+                .toString()
+                .getBytes(StandardCharsets.UTF_8);
+
+        DriftReport report = new PlanDerivation(new EngineFormats(), GuardedPlan.CATALOG, new CelRules())
+                .drift(
+                        new PlanDrift(
+                                json,
+                                Optional.empty(),
+                                Set.of(),
+                                stack,
+                                GuardedPlan.tree(deriving("aws_sqs_queue", derived))),
+                        List.of());
+
+        assertThat(report.resources).extracting(it -> it.address).containsExactly("aws_sqs_queue.a[\"" + key + "\"]");
     }
 }

@@ -124,7 +124,7 @@ final class GuardedPlan {
         return this;
     }
 
-    private static Tree tree(Map<String, String> files) {
+    static Tree tree(Map<String, String> files) {
         return ((Tree.Reading.Sound) Tree.read(files.entrySet().stream()
                         .map(it -> new TreeEntry(
                                 it.getKey(), TreeEntry.REGULAR, it.getValue().getBytes(StandardCharsets.UTF_8)))
