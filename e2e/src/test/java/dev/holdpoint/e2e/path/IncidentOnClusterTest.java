@@ -87,10 +87,15 @@ final class IncidentOnClusterTest {
         place.ask(Asks.replace(name, accident.in(IncidentPlans.estate()), ANYTHING));
         ChangeStatus judged = comes(name, Phase.Refused, Phase.AwaitingApproval);
 
+        // Of this estate, the installation's guard covers only the bucket.
+        boolean guarded = accident == IncidentPlans.LET_THE_BUCKET_EMPTY_ITSELF;
         assertThat(judged.phase)
                 .as(place.told(name))
-                .isEqualTo(accident.refused() ? Phase.Refused : Phase.AwaitingApproval);
+                .isEqualTo(accident.refused() || guarded ? Phase.Refused : Phase.AwaitingApproval);
         assertThat(judged.findings).extracting(finding -> finding.rule).contains(accident.rule());
+        if (guarded) {
+            assertThat(judged.findings).extracting(finding -> finding.rule).contains("guarded");
+        }
         leavesAllAsItWas(name, orders);
     }
 
