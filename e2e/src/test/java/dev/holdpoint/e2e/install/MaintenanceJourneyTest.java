@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.e2e.cluster.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,27 +200,5 @@ class MaintenanceJourneyTest extends OnWebapp {
         type("printf '%s\\n' " + addresses + " | " + found(APPROVE, review));
         type("holdpoint wait " + change);
         assertThat(review).contains(expected);
-    }
-
-    /** Acts as a person in the console of the mock AWS. */
-    private String aws(String service, String operation, String body) {
-        return Command.of(
-                        "curl",
-                        "--silent",
-                        "--fail-with-body",
-                        "--noproxy",
-                        "*",
-                        "--aws-sigv4",
-                        "aws:amz:eu-central-1:" + service,
-                        "--user",
-                        "ada:ada",
-                        "-H",
-                        "Content-Type: application/x-amz-json-1.0",
-                        "-H",
-                        "X-Amz-Target: " + operation,
-                        "-d",
-                        body,
-                        ada.variables().get("AWS_ENDPOINT_URL"))
-                .run();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.EmptyCluster;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +39,8 @@ abstract class OnWebapp {
     final StringBuilder published = new StringBuilder();
     NewUser ada;
     GiteaUser browser;
+    private Optional<EmptyCluster> running = Optional.empty();
+    private boolean ready;
 
     interface Journey {
         void run() throws IOException;
@@ -49,15 +53,38 @@ abstract class OnWebapp {
         return new FirstDay(ROOT, cache, EmptyCluster.NAME, progress);
     }
 
+    /** Runs a journey on an installation of its own. */
     void onWebapp(Journey journey) throws IOException {
-        FirstDay day = firstDay();
-        try (EmptyCluster empty = EmptyCluster.start(day)) {
+        stopWebapp();
+        try {
+            startWebapp();
+            journey.run();
+        } finally {
+            stopWebapp();
+        }
+    }
+
+    /** Installs, unless an earlier test of this instance has. */
+    void startWebapp() {
+        if (running.isEmpty()) {
+            FirstDay day = firstDay();
+            EmptyCluster empty = EmptyCluster.start(day);
+            running = Optional.of(empty);
             day.install(empty.cluster());
             ada = day.user(empty.cluster());
             browser = day.gitea(empty.cluster()).user("ada");
             install();
-            journey.run();
+            ready = true;
         }
+        assertThat(ready)
+                .as("the installation of an earlier test has succeeded")
+                .isTrue();
+    }
+
+    void stopWebapp() {
+        running.ifPresent(EmptyCluster::close);
+        running = Optional.empty();
+        ready = false;
     }
 
     /** Without a terminal, the answers to the questions are flags. */
@@ -128,5 +155,27 @@ abstract class OnWebapp {
                 .map(it -> " '" + it.group(1) + "'")
                 .collect(Collectors.joining());
         return ada.type("printf '%s\\n'" + addresses + " | " + command);
+    }
+
+    /** Acts as a person in the console of the mock AWS. */
+    String aws(String service, String operation, String body) {
+        return Command.of(
+                        "curl",
+                        "--silent",
+                        "--fail-with-body",
+                        "--noproxy",
+                        "*",
+                        "--aws-sigv4",
+                        "aws:amz:eu-central-1:" + service,
+                        "--user",
+                        "ada:ada",
+                        "-H",
+                        "Content-Type: application/x-amz-json-1.0",
+                        "-H",
+                        "X-Amz-Target: " + operation,
+                        "-d",
+                        body,
+                        ada.variables().get("AWS_ENDPOINT_URL"))
+                .run();
     }
 }

@@ -7,30 +7,59 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * One person takes {@code examples/webapp} from local state to everyday changes, on pods, with Terraform and the AWS provider. She types only
  * the commands of {@code docs/start/getting-started.md} and those that Holdpoint prints. The reviews are kept in {@code target/webapp-reviews}.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WebappJourneyTest extends OnWebapp {
-    @Test
-    void six_commands_lead_to_the_first_applied_change_and_the_database_is_guarded() throws IOException {
-        onWebapp(() -> {
-            SoftAssertions softly = new SoftAssertions();
-            firstChange();
-            softly.assertThat(typed)
-                    .filteredOn(line -> line.startsWith("holdpoint "))
-                    .hasSize(6);
-            softly.assertThat(ada.type("holdpoint doctor")).contains("Nothing is broken.");
-            everydayChange(WebappChanges.DATABASE_REMOVAL, softly);
-            noSecretIsPublished(softly);
-            softly.assertAll();
-        });
+    @AfterAll
+    void stop() {
+        stopWebapp();
     }
 
     @Test
+    @Order(1)
+    void six_commands_lead_to_the_first_applied_change_and_the_database_is_guarded() throws IOException {
+        startWebapp();
+        SoftAssertions softly = new SoftAssertions();
+        firstChange();
+        softly.assertThat(typed)
+                .filteredOn(line -> line.startsWith("holdpoint "))
+                .hasSize(6);
+        softly.assertThat(ada.type("holdpoint doctor")).contains("Nothing is broken.");
+        everydayChange(WebappChanges.DATABASE_REMOVAL, softly);
+        noSecretIsPublished(softly);
+        softly.assertAll();
+    }
+
+    /** Continues on the first test's installation, if that has run. */
+    @Test
+    @Order(2)
+    void guards_refuse_expiry_until_its_lift() throws IOException {
+        startWebapp();
+        new WebappGuards(this).expiryIsAppliedAfterItsLift();
+    }
+
+    @Test
+    @Order(3)
+    void guards_refuse_a_staging_queue_with_the_name_of_production() throws IOException {
+        startWebapp();
+        new WebappGuards(this).stagingIsRefusedTheQueue();
+    }
+
+    @Test
+    @Order(4)
     void everyday_changes_are_reviewed_and_applied() throws IOException {
         onWebapp(() -> {
             SoftAssertions softly = new SoftAssertions();
@@ -96,6 +125,8 @@ class WebappJourneyTest extends OnWebapp {
             softly.assertThat(lifted(found("`(holdpoint guard lift [^`]*)`", review)
                             + " --backup webapp-last --taken now --restored now"))
                     .contains("The lift is in force.");
+            // An open change would be planned again after each later edit of the settings.
+            browser.send("PATCH", REPOSITORY + "/pulls/" + pullRequest(proposed.output()), Map.of("state", "closed"));
         } else {
             assertThat(proposed.exit()).as(proposed.output()).isZero();
             approve(proposed.output(), review);
