@@ -133,6 +133,6 @@ final class WebappGuards {
     }
 
     private String printed(String pull, String command) {
-        return found("(" + command + "[^`\n]*)", comments(pull, command));
+        return found("(?<!/)(" + command + "[^`\n]*)", comments(pull, command));
     }
 }
