@@ -372,7 +372,7 @@ spec:
                     minimum: 10.0
                     type: integer
                   startSeconds:
-                    description: "Seconds that an apply pod may take to start before the change fails. Default: 600."
+                    description: "Seconds that an apply pod may take to start before the change fails, apart from any wait for room in the cluster. Default: 600."
                     maximum: 7200.0
                     minimum: 20.0
                     type: integer

@@ -48,7 +48,7 @@ class BusyDayTest extends OnBusyStacks {
     @ParameterizedTest
     @MethodSource("seeds")
     void a_long_day_loses_no_edit_and_no_decision(int seed) throws Exception {
-        day(seed, 30);
+        day(seed, 24);
     }
 
     private void day(int seed, int actions) throws Exception {

@@ -49,7 +49,7 @@ abstract class OnBusyStacks extends OnSeveralStacks {
     @BeforeEach
     void createResources() throws Exception {
         install(false, true, OnBusyStacks::adjust);
-        stacks.eventDriven = true;
+
         copy = cloneAs("ada");
         String resources = IntStream.range(0, RESOURCES)
                 .mapToObj(i -> "\nresource \"terraform_data\" \"r" + i + "\" {\n  input = \"0\"\n}\n")
@@ -205,31 +205,35 @@ abstract class OnBusyStacks extends OnSeveralStacks {
             String tag = prefix + (copy.git("tag", "-l", prefix + "*").lines().count() + 1);
             copy.git("fetch", "-q", "--no-tags", "origin", branch);
             String statement = git("show", branch + ":" + RoundDerivation.folder(change) + "APPROVE.txt") + "\n";
-            Path text =
-                    Files.writeString(pods.resolve("decision"), DataConfirmation.fill(statement, decision, List.of()));
-            // Ahead of the forge's clock, which each review moves on.
-            long time = Instant.now().plus(Duration.ofDays(1)).getEpochSecond() + ++tags;
-            Processes.must(
-                    copy.folder,
-                    "env",
-                    "GIT_COMMITTER_DATE=" + time + " +0000",
-                    "git",
-                    "-c",
-                    "user.name=" + person,
-                    "-c",
-                    "user.email=" + person + "@shop.example",
-                    "-c",
-                    "gpg.format=ssh",
-                    "-c",
-                    "user.signingkey=" + shop.world.shop.keyFile(person),
-                    "tag",
-                    "-s",
-                    "--cleanup=verbatim",
-                    "-F",
-                    text.toString(),
-                    tag,
-                    "FETCH_HEAD");
-            copy.git("push", "-q", "origin", "refs/tags/" + tag);
+            pushTag(person, tag, DataConfirmation.fill(statement, decision, List.of()));
         }
+    }
+
+    /** Tags the commit that was fetched last. */
+    void pushTag(String person, String tag, String message) throws IOException {
+        Path text = Files.writeString(pods.resolve("decision"), message);
+        // Ahead of the forge's clock, which each review moves on.
+        long time = Instant.now().plus(Duration.ofDays(1)).getEpochSecond() + ++tags;
+        Processes.must(
+                copy.folder,
+                "env",
+                "GIT_COMMITTER_DATE=" + time + " +0000",
+                "git",
+                "-c",
+                "user.name=" + person,
+                "-c",
+                "user.email=" + person + "@shop.example",
+                "-c",
+                "gpg.format=ssh",
+                "-c",
+                "user.signingkey=" + shop.world.shop.keyFile(person),
+                "tag",
+                "-s",
+                "--cleanup=verbatim",
+                "-F",
+                text.toString(),
+                tag,
+                "FETCH_HEAD");
+        copy.git("push", "-q", "origin", "refs/tags/" + tag);
     }
 }

@@ -17,6 +17,7 @@ import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.e2e.runner.EnginePods;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.testing.Shop;
@@ -41,7 +42,7 @@ abstract class OnSeveralStacks extends OnForge {
     static final String BRANCH = "feature/tags";
     static final List<String> STACKS = List.of("app", "dns", "network");
 
-    private static final String CALL = "module \"tags\" {\n  source = \"../modules/tags\"\n}\n";
+    static final String CALL = "module \"tags\" {\n  source = \"../modules/tags\"\n}\n";
     private static final String OUTPUT = "output \"subnet\" {\n  value = module.tags.subnet\n}\n";
     private static final String READER = """
             data "terraform_remote_state" "network" {
@@ -140,10 +141,14 @@ abstract class OnSeveralStacks extends OnForge {
     }
 
     private boolean isShown(String branch, InfrastructureChange change) {
-        return ChangeGroup.phase(change) == Phase.AwaitingApproval
-                && change.getStatus().pullRequest.planShownAt != null
-                && new PlanHeads(shop.world.context(change), shop.world.changes())
-                        .showedPlan(git("rev-parse", branch), Instant.MAX);
+        if (ChangeGroup.phase(change) != Phase.AwaitingApproval
+                || change.getStatus().pullRequest == null
+                || change.getStatus().pullRequest.planShownAt == null) {
+            return false;
+        }
+        ChangeContext context = shop.world.context(change);
+        context.repository().bring(context.refs(), "refs/heads/" + branch);
+        return new PlanHeads(context, shop.world.changes()).showedPlan(git("rev-parse", branch), Instant.MAX);
     }
 
     void approve(String person) {

@@ -3,12 +3,16 @@ package dev.holdpoint.e2e.forge;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.Runs;
+import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.testing.Shop;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
@@ -19,7 +23,7 @@ final class PendingRuns implements Runs {
 
     private final Map<Key, Observation> jobs = new ConcurrentHashMap<>();
     private final List<RunRequest> waiting = new ArrayList<>();
-    private Optional<String> pod = Optional.empty();
+    private final Map<Key, String> pods = new HashMap<>();
 
     /** The creation time of Jobs.  */
     Instant created = Shop.NOW;
@@ -31,6 +35,10 @@ final class PendingRuns implements Runs {
     static String job(RunRequest run) {
         return String.join(
                 "-", run.kind().word(), run.asker(), run.change().name, "" + run.round(), "" + run.attempt());
+    }
+
+    static String pod(RunRequest run) {
+        return UUID.nameUUIDFromBytes(job(run).getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     private void put(RunRequest run, Optional<String> ended, Optional<Unstarted> unstarted) {
@@ -45,7 +53,7 @@ final class PendingRuns implements Runs {
                 new Observation(
                         job(run),
                         run.attempt(),
-                        pod,
+                        Optional.ofNullable(pods.get(key(run))),
                         ended,
                         created,
                         Optional.of(run.settings().hex()),
@@ -60,16 +68,37 @@ final class PendingRuns implements Runs {
         return List.copyOf(waiting);
     }
 
-    /** The Job's pod runs. One pod runs at a time. */
-    void begin(RunRequest run, String podUid) {
-        waiting.remove(run);
-        pod = Optional.of(podUid);
+    /** The Job's pod runs.  */
+    void begin(RunRequest run) {
+
+        pods.put(key(run), pod(run));
         put(run, Optional.empty(), Optional.empty());
+    }
+
+    /** The Job has a pod, for which no node has room. */
+    void findNoRoom(RunRequest run) {
+        pods.put(key(run), pod(run));
+        Optional<Unstarted> why =
+                Optional.of(new Unstarted("Unschedulable: 0/1 nodes are available: 1 Insufficient memory."));
+        jobs.computeIfPresent(
+                key(run),
+                (key, it) -> new Observation(
+                        it.job(),
+                        it.attempt(),
+                        Optional.of(pod(run)),
+                        it.ended(),
+                        it.made(),
+                        it.settings(),
+                        it.uncopied(),
+                        why,
+                        why,
+                        it.ours()));
     }
 
     /** The pod has ended and is deleted. */
     void end(RunRequest run) {
-        pod = Optional.empty();
+        waiting.remove(run);
+        pods.remove(key(run));
         put(run, Optional.of("ended"), Optional.empty());
     }
 
@@ -100,12 +129,12 @@ final class PendingRuns implements Runs {
 
     @Override
     public boolean podExists(String podUid) {
-        return pod.equals(Optional.of(podUid));
+        return pods.containsValue(podUid);
     }
 
     @Override
     public boolean removeFinishedPod(String changeUid, int round) {
-        return pod.isEmpty();
+        return !pods.containsKey(new Key(RunKind.APPLY, RunRoles.OPERATOR, changeUid, round));
     }
 
     @Override

@@ -12,11 +12,11 @@ import dev.holdpoint.attestor.AttestorWiring;
 import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.controller.ControllerWiring;
 import dev.holdpoint.e2e.runner.EnginePods;
-import dev.holdpoint.git.RecentRefs;
-import dev.holdpoint.git.ledger.GitLedger;
+import dev.holdpoint.git.ledger.GitLedgerReader;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunApi.RunPod;
@@ -27,10 +27,9 @@ import dev.holdpoint.reconcile.ChangeReconciler;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.reconcile.RequeueIntervals;
+import dev.holdpoint.reconcile.QueuedBatches;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.RoleQueues;
-import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
@@ -45,9 +44,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -72,8 +73,11 @@ final class SeveralStacks {
     /** The runs that the test lets start. */
     Predicate<RunRequest> playing = run -> true;
 
-    /** Whether only the roles' own polls, wakes and delays start reconciles. Otherwise each turn reconciles every change. */
-    boolean eventDriven;
+    /** Counts from the next {@link #restart}. */
+    int concurrentPlans = Installation.USUAL_CONCURRENT_PLANS;
+
+    /** The fetches and pushes of both roles, without those of apply pods. */
+    final AtomicInteger conversations = new AtomicInteger();
 
     private final ShopWorld world;
     private final HostedRepository hosted;
@@ -83,22 +87,27 @@ final class SeveralStacks {
     private ControllerWiring controller;
     private AttestorWiring attestor;
     private RoleQueues queues;
+    private QueuedBatches batches;
+
+    /** By change and round. Both roles render the same plan with the same engine. */
+    private final Map<String, RunApi.Delivery> renders = new HashMap<>();
 
     SeveralStacks(ForgeShop shop, Path folder) {
         world = shop.world;
         hosted = shop.hosted;
         pods = new EnginePods(folder);
         usual = shop.roles.with(world.ports().plans(), world.ports().stateStore());
-        ports = ports(usual.repositories());
+        ports = ports(usual.repositories(), usual.ledgers());
         restart();
     }
 
-    private Ports ports(Function<ChangeRepository, Repository> repositories) {
+    private Ports ports(
+            Function<ChangeRepository, Repository> repositories, Function<ChangeRepository, LedgerReader> ledgers) {
         return new Ports(
                 usual.settings(),
                 usual.settingsVerifier(),
                 repositories,
-                usual.ledgers(),
+                ledgers,
                 usual.plans(),
                 usual.grants(),
                 runs,
@@ -111,36 +120,35 @@ final class SeveralStacks {
                 Optional.empty());
     }
 
-    private RoleDependencies dependencies(Ports own) {
+    /** Each role has its own copy of the repository, whose refs only its polls and its own reads renew. */
+    private RoleDependencies dependencies(String account) {
+        Repository git = world.rolesRepository(
+                        () -> Duration.between(Shop.NOW, world.now).toNanos(), conversations::incrementAndGet)
+                .keepingRefsFor(Duration.ofSeconds(5));
+        LedgerReader ledger = new GitLedgerReader(
+                git, world.shop.root(), Optional.of(world.shop.key("attestor").key()));
+        Forge forge = hosted.forge(account);
         return new RoleDependencies(
                 world.kube.client(),
-                own,
+                ports(any -> git, any -> ledger),
                 OperatorSignatures::good,
                 Duration.ofMinutes(1),
                 Runnable::run,
-                Forges.NONE,
-                Lister.uncached(world.kube.client()));
+                any -> forge,
+                Lister.uncached(world.kube.client()),
+                batches);
     }
 
     /** Starts operator and attestor anew, with nothing in memory. */
     void restart() {
-        Repository source = ports.repositories().apply(world.repository());
-        Repository recent = new RecentRefs(
-                source,
-                Duration.ofSeconds(1),
-                () -> Duration.between(Shop.NOW, world.now).toNanos());
-        Forge ofOperator = hosted.forge("operator");
-        Forge ofAttestor = hosted.forge("attestor");
-        controller = new ControllerWiring(
-                dependencies(ports(any -> eventDriven ? recent : source)).with(any -> ofOperator),
-                world.shop.key("ada"));
-        Ledger ledger = new GitLedger(source, world.shop.root(), world.shop.key("attestor"));
+        batches = new QueuedBatches(world.ports().steady());
+        controller = new ControllerWiring(dependencies("operator"), world.shop.key("ada"), concurrentPlans);
+        RoleDependencies parts = dependencies("attestor");
+        Ledger ledger = ((GitLedgerReader) parts.ports().ledgers().apply(world.repository()))
+                .writer(world.shop.key("attestor"));
         attestor = new AttestorWiring(
-                dependencies(ports).with(any -> ofAttestor),
-                any -> {
-                    ledger.read(Optional.empty());
-                    return ledger;
-                },
+                parts,
+                any -> ledger,
                 new PendingSettings(new CanonicalSettings(), world.shop.root()),
                 RecoveryPointLookups.none(world.ports().steady()),
                 Optional.empty());
@@ -216,8 +224,21 @@ final class SeveralStacks {
 
     /** The runs that wait are played, then the roles poll and reconcile. */
     void work() throws IOException, InterruptedException {
+        List<RunRequest> applying = runs.waiting().stream()
+                .filter(run -> run.kind() == RunKind.APPLY && playing.test(run))
+                .toList();
+        schedule(applying);
+        for (RunRequest run : applying) {
+            // A restarted attestor renders the plan again before it releases the pod.
+            if (runs.waiting().stream()
+                    .noneMatch(other ->
+                            other.kind() == RunKind.RENDER && other.change().uid.equals(run.change().uid))) {
+                play(run);
+            }
+        }
         for (RunRequest run : runs.waiting()) {
-            if (playing.test(run) && !waitsForPlan(run)) {
+            if (run.kind() != RunKind.APPLY && playing.test(run) && !waitsForPlan(run)) {
+                begin(run);
                 play(run);
             }
         }
@@ -226,16 +247,12 @@ final class SeveralStacks {
         controller.takeInPullRequests(Runnable::run);
         attestor.pollForges();
         queues.inform();
-        if (eventDriven) {
-            hosted.advance(Duration.ofSeconds(2));
-            controller.watch().look();
-            attestor.watch().look();
-            controller.tendPlanQueue();
-        } else {
-            queues.wakeAll();
-        }
+        hosted.advance(Duration.ofSeconds(2));
+        controller.watch().look();
+        attestor.watch().look();
+        controller.tendPlanQueue();
         List.of(controller.reconciler(), attestor.reconciler(), controller.pullRequests())
-                .forEach(queues::run);
+                .forEach(this::reconcile);
     }
 
     /** A render pod starts beside its plan pod, which may fail and be started again. */
@@ -244,10 +261,26 @@ final class SeveralStacks {
                 && ports.plans().find(run.change().uid, run.round()).isEmpty();
     }
 
-    private static void reconcile(ChangeReconciler role, InfrastructureChange change) {
-        for (int reconciles = 0; role.step(change).equals(RequeueIntervals.AT_ONCE); reconciles++) {
-            assertThat(reconciles).as("reconciles in a row").isLessThan(200);
+    private void reconcile(ChangeReconciler role) {
+        queues.run(role);
+        for (int turns = 0; batches.runDue(); turns++) {
+            assertThat(turns).as("batches in a row").isLessThan(100);
+            queues.inform();
+            queues.run(role);
         }
+    }
+
+    /** These apply pods get their nodes together, and the attestor reacts before its next poll. */
+    void schedule(List<RunRequest> applying) {
+        applying.forEach(this::begin);
+        if (!applying.isEmpty()) {
+            reconcile(attestor.reconciler());
+        }
+    }
+
+    private void begin(RunRequest run) {
+        runs.begin(run);
+        queues.wake(run.change().name);
     }
 
     private void play(RunRequest run) throws IOException, InterruptedException {
@@ -256,21 +289,22 @@ final class SeveralStacks {
                 run.kind(),
                 "a-namespace",
                 "a-pod",
-                ShopAtWork.POD,
+                PendingRuns.pod(run),
                 PendingRuns.job(run),
                 run.change().uid,
                 run.round());
         InfrastructureChange change = world.changes().byUid(run.change().uid).orElseThrow();
-        runs.begin(run, ShopAtWork.POD);
-        if (run.kind() == RunKind.APPLY) {
-            reconcile(attestor.reconciler(), change);
-        }
         Optional<RunApi.Assignment> given = desk.assignment(pod);
         if (given.isPresent() && run.kind() == RunKind.APPLY) {
-            pods.apply(given.get(), it -> ShopGate.of(world, ports, it, () -> {}, change));
+            pods.apply(given.get(), it -> ShopGate.of(world, ports, it, () -> {}, change, PendingRuns.pod(run)));
             applies.add(run.stack());
         } else if (given.isPresent()) {
-            desk.deliver(pod, pods.product(run.kind(), given.get()));
+            String round = run.change().uid + " " + run.round();
+            if (run.kind() == RunKind.RENDER && !renders.containsKey(round)) {
+                renders.put(round, pods.product(run.kind(), given.get()));
+            }
+            desk.deliver(
+                    pod, run.kind() == RunKind.RENDER ? renders.get(round) : pods.product(run.kind(), given.get()));
         }
         runs.end(run);
         queues.wake(run.change().name);

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
@@ -9,6 +10,7 @@ import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -24,7 +26,13 @@ public final class EnginePods {
 
     /** For a stack's {@code engine.sha256}. */
     public static String engineDigest() throws IOException {
-        return PlayedPod.engineDigest().hex();
+        return Sha256.of(("#!/bin/sh\n" + launcher()).getBytes(StandardCharsets.UTF_8))
+                .hex();
+    }
+
+    /** Each run copies and hashes its engine, which for the binary itself takes longer than a small plan. */
+    private static String launcher() {
+        return "exec '" + PlayedPod.engine() + "' \"$@\"\n";
     }
 
     /** The product of a plan or render run. */
@@ -49,6 +57,8 @@ public final class EnginePods {
         if (Files.exists(root)) {
             Files.move(root, folder.resolve("ended-" + System.nanoTime()));
         }
-        return new PlayedPod(root, kind, given, new MemoryGate());
+        PlayedPod pod = new PlayedPod(root, kind, given, new MemoryGate());
+        pod.swapEngine(launcher());
+        return pod;
     }
 }

@@ -28,7 +28,8 @@ public final class RunLimits {
 
     @Min(20)
     @Max(7200)
-    @JsonPropertyDescription("Seconds that an apply pod may take to start before the change fails. Default: 600.")
+    @JsonPropertyDescription(
+            "Seconds that an apply pod may take to start before the change fails, apart from any wait for room in the cluster. Default: 600.")
     public Integer startSeconds;
 
     @Min(40)

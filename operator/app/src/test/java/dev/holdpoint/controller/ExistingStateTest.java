@@ -93,7 +93,8 @@ final class ExistingStateTest {
         assertThat(new StackQueue(
                                 world.changes(),
                                 world.ports().stateStore(),
-                                world.ports().clock())
+                                world.ports().clock(),
+                                3)
                         .stateImport(world.context(change)))
                 .isEqualTo(new ImportStatus.NotNeeded());
     }

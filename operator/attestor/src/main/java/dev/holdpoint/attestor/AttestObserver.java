@@ -66,9 +66,9 @@ final class AttestObserver {
         };
     }
 
-    /** Observes a change that awaits approval, without loading its context again. */
-    AttestorObservation awaitingApproval(ChangeContext context) {
-        return decided(context, FlowPhase.AWAITING_APPROVAL);
+    /** Observes a change without loading its context again. */
+    AttestorObservation observe(ChangeContext context) {
+        return seen(context, Phases.stage(context.change().getStatus().phase));
     }
 
     private AttestorObservation early(InfrastructureChange change, FlowPhase stage) {

@@ -1,7 +1,6 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ApprovalStatus;
-import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
@@ -12,14 +11,10 @@ import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.StopView;
-import dev.holdpoint.core.ledger.PlanApproved;
-import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.ports.Grants;
-import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -28,36 +23,21 @@ import dev.holdpoint.settings.ApplyPreconditions;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Executes one step of the attestor. A step has at most one side effect and is safe to repeat. */
 final class AttestPerformer {
     private final Ports ports;
-    private final LedgerSteps ledger;
     private final List<ApplyHold> holds;
-    private final Function<ChangeContext, AttestorObservation> observer;
-    private final StopRequests stops;
 
-    /** @param observer observes a change that awaits approval, in a given context */
-    AttestPerformer(
-            Ports ports,
-            Lister lister,
-            Function<ChangeRepository, Ledger> ledgers,
-            List<ApplyHold> holds,
-            Function<ChangeContext, AttestorObservation> observer,
-            StopRequests stops) {
-        this.stops = stops;
+    AttestPerformer(Ports ports, List<ApplyHold> holds) {
         this.holds = holds;
         this.ports = ports;
-        this.ledger = new LedgerSteps(ports, lister, ledgers, holds);
-        this.observer = observer;
     }
 
     Outcome perform(AttestStep step, AttestorObservation seen) {
         return switch (step) {
             case AttestStep.StartRender start -> startRender(start, seen);
-            case AttestStep.RecordVotes record -> ledger.recordVotes(seen, observer);
-            case AttestStep.NumberOrder number -> ledger.numberOrder(seen);
+            case AttestStep.Append append -> throw new IllegalArgumentException("only the LedgerWriter appends");
             case AttestStep.WriteGrant grant -> {
                 // A grant says something only while the rules that ask for it are in force.
                 ApplyPreconditions.seen(ports.admissionHealth())
@@ -74,11 +54,6 @@ final class AttestPerformer {
             case AttestStep.AwaitLine wait -> Outcome.DONE;
             case AttestStep.MarkOverruled mark -> Outcome.status(s -> s.phase = Phase.Planning);
             case AttestStep.Alarm alarm -> Outcome.alarm(alarm.what());
-            case AttestStep.PushIntent intent -> release(intent, seen);
-            case AttestStep.RecordStop stop ->
-                stops.next(context(seen), round(seen))
-                        .map(entry -> ledger.append(context(seen), entry))
-                        .orElse(Outcome.DONE);
             case AttestStep.MarkStopping mark -> Outcome.status(s -> s.stop = stopStatus(seen));
             case AttestStep.DropGrant drop -> {
                 ports.grants().drop(uid(seen));
@@ -97,12 +72,6 @@ final class AttestPerformer {
                 yield Outcome.DONE;
             }
             case AttestStep.MarkFailed failed -> Outcome.status(s -> fail(s, failed));
-            case AttestStep.RecordRefusal refusal ->
-                ledger.append(context(seen), RefusalEntries.fact(context(seen), round(seen)));
-            case AttestStep.RecordEnd end -> {
-                ports.runs().discard(uid(seen));
-                yield ledger.recordEnd(seen);
-            }
             case AttestStep.ClearUnmerged clear -> {
                 ports.stateStore()
                         .clearUnmerged(
@@ -120,14 +89,6 @@ final class AttestPerformer {
             ports.runs().start(render(start.attempt(), seen));
         }
         return held.orElse(Outcome.DONE);
-    }
-
-    private Outcome release(AttestStep.PushIntent intent, AttestorObservation seen) {
-        PlanApproved.Place place = new PlanApproved.Place(context(seen).stack(), intent.order());
-        return holds.stream()
-                .flatMap(hold -> hold.beforeRelease(seen).stream())
-                .findFirst()
-                .orElseGet(() -> ledger.append(context(seen), new PodIntended(place, intent.podUid())));
     }
 
     /** Lets each hold update its part of the status. */

@@ -15,6 +15,7 @@ import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
+import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.RequeueIntervals;
@@ -38,22 +39,18 @@ final class AttestRole implements Role {
     private final AttestObserver observer;
     private final AttestPerformer performer;
     private final StatusWriter reporter;
-    private final LedgerAppendQueue turns;
+    private final LedgerWriter ledger;
     private final LinePlaces line;
     private final Clock clock;
 
     AttestRole(
-            AttestObserver observer,
-            AttestPerformer performer,
-            StatusWriter reporter,
-            LedgerAppendQueue turns,
-            LinePlaces line,
-            Clock clock) {
+            LedgerWriter.Parts parts, AttestPerformer performer, StatusWriter reporter, LinePlaces line, Clock clock) {
+
         this.line = line;
-        this.observer = observer;
+        this.observer = parts.observer();
         this.performer = performer;
         this.reporter = reporter;
-        this.turns = turns;
+        this.ledger = new LedgerWriter(parts, this, this::conclude);
         this.clock = clock;
     }
 
@@ -64,57 +61,25 @@ final class AttestRole implements Role {
 
     @Override
     public Duration reconcile(InfrastructureChange change) {
-        try {
-            long before = turns.ended();
-            Look look = look(change);
-            if (!(look.decision().step() instanceof AttestStep.Append)) {
-                return act(look);
-            }
-            if (!turns.take(ledger(look), change, isAwaited(look))) {
-                return RequeueIntervals.IDLE;
-            }
-            // Somebody may have appended while this pass read.
-            return act(turns.ended() == before ? look : look(change));
-        } finally {
-            turns.leave(change);
-        }
+        return ledger.defers(change) ? RequeueIntervals.IDLE : Changes.listingOnce(() -> step(change));
     }
 
-    private record Look(AttestorObservation seen, FlowDecision<AttestStep> decision) {}
-
-    private Look look(InfrastructureChange change) {
+    private Duration step(InfrastructureChange change) {
         AttestorObservation seen = observer.observe(change);
-        return new Look(seen, AttestFlow.decide(seen.snapshot()));
+        FlowDecision<AttestStep> decision = AttestFlow.decide(seen.snapshot());
+        return decision.step() instanceof AttestStep.Append append
+                ? ledger.submit(seen, append)
+                : conclude(seen, decision, performer.perform(decision.step(), seen));
     }
 
-    private Duration act(Look look) {
-        AttestorObservation seen = look.seen();
-        Outcome outcome = performer.perform(look.decision().step(), seen);
-        if (report(seen.change(), seen, look.decision(), outcome)) {
+    private Duration conclude(AttestorObservation seen, FlowDecision<AttestStep> decision, Outcome outcome) {
+        if (report(seen.change(), seen, decision, outcome)) {
             // A role's own write starts no reconcile, and only a reconcile wakes the others in line.
             return RequeueIntervals.AT_ONCE;
         }
         return outcome.until()
                 .map(end -> RequeueIntervals.until(end, clock.instant()))
-                .orElseGet(() -> again(seen, look.decision().step(), outcome));
-    }
-
-    private static String ledger(Look look) {
-        return look.seen()
-                .context()
-                .orElseThrow()
-                .settings()
-                .repository()
-                .getMetadata()
-                .getName();
-    }
-
-    /** Nobody waits for the record of a refusal, nor of an end that had no order. */
-    private static boolean isAwaited(Look look) {
-        AttestStep step = look.decision().step();
-        return !(step instanceof AttestStep.RecordRefusal)
-                && !(step instanceof AttestStep.RecordEnd
-                        && look.seen().snapshot().order().isEmpty());
+                .orElseGet(() -> again(seen, decision.step(), outcome));
     }
 
     /** Returns whether the change's place in the line has changed. */
@@ -224,6 +189,9 @@ final class AttestRole implements Role {
                     ? RequeueIntervals.RUNNING
                     : waits ? RequeueIntervals.QUEUED : RequeueIntervals.AT_ONCE;
         }
+        if (ChangeGroup.isMember(all.change()) && waitsForGroup(seen)) {
+            return RequeueIntervals.IN_GROUP;
+        }
         return switch (seen.stage()) {
             case AWAITING_APPROVAL, REJECTED ->
                 seen.basis().stale().isEmpty()
@@ -236,6 +204,14 @@ final class AttestRole implements Role {
                 isOver(all) ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
             case NEW, PENDING, OPEN, PLANNING, REFUSED, REVIEWED, DRAFTED -> RequeueIntervals.IDLE;
         };
+    }
+
+    private static boolean waitsForGroup(AttestSnapshot seen) {
+        return seen.stage() == FlowPhase.APPROVED
+                ? seen.apply() instanceof ApplyRun.NotStarted
+                : seen.stage() == FlowPhase.APPLIED
+                        && !seen.mergedSeen()
+                        && !(seen.apply() instanceof ApplyRun.Started);
     }
 
     /**

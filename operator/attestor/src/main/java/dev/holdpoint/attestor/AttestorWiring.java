@@ -82,7 +82,7 @@ public final class AttestorWiring {
                 this::wake,
                 ports.steady(),
                 new ForgeCheckpoints(parts.client(), "attestor", ports.clock()));
-        StopRequests stops = new StopRequests(parts.forges(), changes, ports.clock());
+        StopRequests stops = new StopRequests(reviews::observed, changes, ports.clock());
         AttestorDependencies shared = new AttestorDependencies(
                 branches,
                 rounds,
@@ -93,23 +93,32 @@ public final class AttestorWiring {
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
         SeenVersions versions = new SeenVersions(System::nanoTime);
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, versions);
-        LedgerAppendQueue turns = new LedgerAppendQueue(this::wake, this::exists, ports.steady());
+
         List<ApplyHold> holds = new ArrayList<>();
         holds.add(new PauseHold(ports.clock()));
         holds.add(new OtherStacksHold(ports, new OrderPreviews(ports, shared)));
         holds.add(new ProviderHold(parts.forges(), ports.clock()));
         holds.add(new StagingHold(changes, ports.clock()));
-        holds.add(new BranchRulesHold(parts.forges(), changes, ports.clock()));
+        holds.add(new BranchRulesHold(reviews::observed, changes, ports.clock()));
         StateCopier copier = new StateCopier(copies, parts.client(), ports.clock());
         Executor copying = task -> Thread.ofPlatform().daemon().name("copies").start(task);
         holds.add(new StateCopyHold(copier, copying, ports.clock(), ports.steady()));
         // Last, because it may take a backup.
         holds.add(new RecoveryPointHold(recoveryPoints, ports.clock(), this::wake));
+        PauseRecorder pauses =
+                new PauseRecorder(parts.lister(), ports, ledgers, repository -> watch().polled(repository));
         Role role = new AttestRole(
-                observer,
-                new AttestPerformer(ports, parts.lister(), ledgers, holds, observer::awaitingApproval, stops),
+                new LedgerWriter.Parts(
+                        parts,
+                        changes,
+                        observer,
+                        new LedgerSteps(ports, parts.lister(), holds, observer::observe, stops),
+                        ledgers,
+                        new NewRead(ports, reviews, pauses)::of,
+                        rounds.memoryBudget(),
+                        this::wake),
+                new AttestPerformer(ports, holds),
                 reporter,
-                turns,
                 new LinePlaces(changes, ports.clock()),
                 ports.clock());
 
@@ -120,7 +129,8 @@ public final class AttestorWiring {
                                 new StackLine(changes, ports.clock()),
                                 this::wake),
                         changes,
-                        this::wake),
+                        this::wake,
+                        0),
                 changes,
                 versions);
         this.desk = new AttestorRunApi(
@@ -151,11 +161,7 @@ public final class AttestorWiring {
                         task -> Thread.ofPlatform().daemon().name("versions").start(task)))
                 .orElse(() -> {});
         Housekeeping housekeeping = Housekeeping.of(
-                // First: the others ask the outside, which may be slow to answer.
-                new Housekeeping.Task("turns", turns::remind),
-                new Housekeeping.Task(
-                        "pauses",
-                        new PauseRecorder(parts.lister(), ports, ledgers, repository -> watch().polled(repository))),
+                new Housekeeping.Task("pauses", pauses),
                 new Housekeeping.Task("reviews", reviews::poll),
                 new Housekeeping.Task("confirmations", confirmations::tell),
                 new Housekeeping.Task("ledgers", recording),
@@ -196,10 +202,6 @@ public final class AttestorWiring {
     private void wake(InfrastructureChange change) {
         reconciler.wake(
                 change.getMetadata().getNamespace(), change.getMetadata().getName());
-    }
-
-    private boolean exists(InfrastructureChange change) {
-        return reconciler.exists(change);
     }
 
     /** To be registered with the operator SDK. */

@@ -128,6 +128,8 @@ final class BallotObserver {
                 earlier.remember(count.poll());
             }
             votes = Optional.of(count);
+        } else {
+            reviews.expect(context);
         }
         return new AttestorObservation(
                 facts.snapshot(), context.change(), Optional.of(context), standing, plan, preview, votes);
@@ -218,7 +220,7 @@ final class BallotObserver {
     private static boolean isRelease(AttestFacts facts) {
         return facts.intent.isEmpty()
                 && (facts.apply instanceof ApplyRun.Starting starting
-                        ? !starting.podUid().isEmpty()
+                        ? starting.hasNode()
                         : facts.apply instanceof ApplyRun.Started || facts.apply instanceof ApplyRun.Idle);
     }
 

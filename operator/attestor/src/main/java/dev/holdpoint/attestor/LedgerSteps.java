@@ -1,6 +1,5 @@
 package dev.holdpoint.attestor;
 
-import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
@@ -9,13 +8,12 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.AttestFlow;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.FlowPhase;
-import dev.holdpoint.core.ledger.Chain;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.verdict.input.OrderEffects;
-import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Outcome;
@@ -34,47 +32,71 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The attestor's steps that append to the ledger. All entries of one step go out in one push. */
+/** The attestor's steps that append to the ledger. They add their entries to a {@link LedgerBatch}. */
 final class LedgerSteps {
 
     private final Ports ports;
-    private final Function<ChangeRepository, Ledger> ledgers;
+    private final StopRequests stops;
+    private final Function<ChangeContext, AttestorObservation> observer;
     private final SeenByOthers others;
     private final List<ApplyHold> holds;
 
-    LedgerSteps(Ports ports, Lister lister, Function<ChangeRepository, Ledger> ledgers, List<ApplyHold> holds) {
+    /** @param observer observes a change in a given context */
+    LedgerSteps(
+            Ports ports,
+            Lister lister,
+            List<ApplyHold> holds,
+            Function<ChangeContext, AttestorObservation> observer,
+            StopRequests stops) {
         this.ports = ports;
-        this.ledgers = ledgers;
+        this.observer = observer;
+        this.stops = stops;
         this.others = new SeenByOthers(ports.settings(), ports.stateStore(), lister);
         this.holds = holds;
     }
 
-    /**
-     * Records the round's new votes. If they complete the quorum and nothing delays the order, it goes into the same push.
-     *
-     * @param observer observes the change as it will be with these votes in the ledger
-     */
-    Outcome recordVotes(AttestorObservation seen, Function<ChangeContext, AttestorObservation> observer) {
+    Outcome perform(AttestStep.Append step, AttestorObservation seen, LedgerBatch batch) {
         ChangeContext context = seen.context().orElseThrow();
-        Instant now = now();
+        int round = seen.snapshot().round();
+        return switch (step) {
+            case AttestStep.RecordVotes votes -> recordVotes(seen, batch);
+            case AttestStep.NumberOrder number -> numberOrder(seen, batch);
+            case AttestStep.PushIntent(var order, var pod) ->
+                holds.stream()
+                        .flatMap(hold -> hold.beforeRelease(seen).stream())
+                        .findFirst()
+                        .orElseGet(() -> append(
+                                batch,
+                                context,
+                                now(),
+                                List.of(new PodIntended(new PlanApproved.Place(context.stack(), order), pod))));
+            case AttestStep.RecordStop stop -> recordStop(context, batch);
+            case AttestStep.RecordRefusal refusal ->
+                append(batch, context, now(), List.of(RefusalEntries.fact(context, round)));
+            case AttestStep.RecordEnd end -> recordEnd(seen, batch);
+        };
+    }
+
+    Outcome recordStop(ChangeContext context, LedgerBatch batch) {
+        return stops.next(context, context.change().getStatus().round)
+                .map(entry -> append(batch, context, now(), List.of(entry)))
+                .orElse(Outcome.DONE);
+    }
+
+    /** Records the round's new votes. If they complete the quorum and nothing delays the order, it goes into the same push. */
+    private Outcome recordVotes(AttestorObservation seen, LedgerBatch batch) {
+        ChangeContext context = seen.context().orElseThrow();
         List<Fact> votes = seen.votes()
                 .orElseThrow()
                 .unrecorded(context.history()
                         .recorded(context.uid(), seen.snapshot().round()));
-        List<Ledger.Draft> drafts = new ArrayList<>();
-        votes.forEach(vote -> drafts.add(Ledger.Draft.of(now, vote)));
-        try {
-            if (seen.snapshot().stage() == FlowPhase.AWAITING_APPROVAL
-                    && votes.stream().allMatch(LedgerSteps::approves)) {
-                AttestorObservation next = observer.apply(context.with(Chain.expecting(context.history(), now, votes)));
-                if (AttestFlow.decide(next.snapshot()).step() instanceof AttestStep.NumberOrder
-                        && delay(next).isEmpty()) {
-                    order(next).ifPresent(drafts::add);
-                }
+        append(batch, context, now(), votes);
+        if (seen.snapshot().stage() == FlowPhase.AWAITING_APPROVAL
+                && votes.stream().allMatch(LedgerSteps::approves)) {
+            AttestorObservation next = observer.apply(batch.after(context));
+            if (AttestFlow.decide(next.snapshot()).step() instanceof AttestStep.NumberOrder) {
+                numberOrder(next, batch);
             }
-        } finally {
-            // Trouble with the order must not keep the votes out of the ledger.
-            append(context, drafts);
         }
         return Outcome.DONE;
     }
@@ -87,10 +109,12 @@ final class LedgerSteps {
                         && !seen.review().dismissed();
     }
 
-    Outcome numberOrder(AttestorObservation seen) {
+    private Outcome numberOrder(AttestorObservation seen, LedgerBatch batch) {
         return delay(seen).orElseGet(() -> {
-            order(seen).ifPresent(draft -> append(seen.context().orElseThrow(), List.of(draft)));
-            return Outcome.DONE;
+            Instant now = now();
+            return order(seen, now)
+                    .map(order -> append(batch, seen.context().orElseThrow(), now, List.of(order)))
+                    .orElse(Outcome.DONE);
         });
     }
 
@@ -131,7 +155,7 @@ final class LedgerSteps {
     }
 
     /** Empty if the plan is not approved after all. */
-    private Optional<Ledger.Draft> order(AttestorObservation seen) {
+    private Optional<Fact> order(AttestorObservation seen, Instant now) {
         ChangeContext context = seen.context().orElseThrow();
         RoundJudge.Counted counted = seen.votes().orElseThrow();
         Optional<Ballot.Granted> granted = counted.votes().ballot().granted();
@@ -158,15 +182,16 @@ final class LedgerSteps {
         for (ApplyHold hold : holds) {
             approved = hold.withEvidence(seen, approved);
         }
-        Ledger.Draft draft = Ledger.Draft.of(now(), approved);
+
         // A verifier has only the entry's time, and a rule may expire between the check and the entry.
-        Instant written = context.history().timeOfNext(draft.time());
-        return cover.isPresent() && !written.isBefore(cover.get().until()) ? Optional.empty() : Optional.of(draft);
+        Instant written = context.history().timeOfNext(now);
+        return cover.isPresent() && !written.isBefore(cover.get().until()) ? Optional.empty() : Optional.of(approved);
     }
 
     /** The end deletes the change's tags, so a rejection that arrived with a revision is recorded first. */
-    Outcome recordEnd(AttestorObservation seen) {
+    private Outcome recordEnd(AttestorObservation seen, LedgerBatch batch) {
         ChangeContext context = seen.context().orElseThrow();
+        ports.runs().discard(context.uid());
         Instant now = now();
         List<Fact> facts = new ArrayList<>();
         if (seen.snapshot().stage() != FlowPhase.APPLIED && seen.change().getStatus().plan != null) {
@@ -177,25 +202,17 @@ final class LedgerSteps {
                     .before(seen.snapshot().round() + 1));
         }
         facts.add(EndEntries.fact(context, seen.snapshot()));
-        append(context, facts.stream().map(fact -> Ledger.Draft.of(now, fact)).toList());
-        return Outcome.DONE;
+        return append(batch, context, now, facts);
     }
 
-    Outcome append(ChangeContext context, Fact fact) {
-        append(context, List.of(Ledger.Draft.of(now(), fact)));
-        return Outcome.DONE;
-    }
-
-    /** The stack remembers the new head, so that a ledger that was rolled back is noticed. */
-    private void append(ChangeContext context, List<Ledger.Draft> drafts) {
+    private Outcome append(LedgerBatch batch, ChangeContext context, Instant time, List<Fact> facts) {
         if (ChangeContext.isArchived(context.history(), context.change())) {
             throw new Stalled(
                     "the ledger says that this change has ended; its status is an older one. Withdraw it, and open a new change");
         }
         others.demand(context);
-        ledgers.apply(context.settings().repository())
-                .append(context.history(), drafts)
-                .ifPresent(history -> ports.stateStore().noteLedger(context.state(), history.number(), history.head()));
+        batch.add(context, time, facts);
+        return Outcome.DONE;
     }
 
     private Instant now() {

@@ -1,5 +1,6 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.PullRequestSource;
@@ -8,6 +9,7 @@ import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
+import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Lagging;
@@ -16,16 +18,19 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.round.RoundReviews;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.ForgePoller;
+import dev.holdpoint.reconcile.watch.ObservedForge;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Reads the reviews of a change's pull request with the attestor's own token. */
 final class ReviewReader {
@@ -58,6 +63,15 @@ final class ReviewReader {
                 Optional.of(checkpoints));
     }
 
+    /** The observation that all stacks of the repository share. */
+    ObservedForge observed(ChangeRepository repository) {
+        return poller.observed(forges.of(repository));
+    }
+
+    void observeAnew() {
+        poller.observeAnew();
+    }
+
     /** Wakes the changes whose pull requests were updated. */
     void poll() {
         poller.run();
@@ -66,6 +80,15 @@ final class ReviewReader {
     /** Polls in the background, after a webhook. */
     void pollSoon() {
         poller.pollSoon();
+    }
+
+    /** Starts polling while a group's plans are rendered, so that its stacks can share their first reading. */
+    void expect(ChangeContext context) {
+        if (ChangeGroup.isMember(context.change())
+                && context.change().getStatus().countedRound == null
+                && !poller.renew(context.change())) {
+            watch(context);
+        }
     }
 
     /** Stops polling for a change whose reviews no longer matter. */
@@ -87,7 +110,7 @@ final class ReviewReader {
         }
     }
 
-    /** The reviews as the forge has them now or, if it cannot tell, as the ledger has them. */
+    /** The reviews of the shared observation or, if the forge cannot tell, as the ledger has them. */
     Reading now(ChangeContext context, InfrastructurePlan plan) {
         if (!context.dependsOnForge()) {
             return new Reading(RoundReviews.live(List.of(), plan), Optional.empty());
@@ -146,17 +169,21 @@ final class ReviewReader {
     private Reading read(ChangeContext context, InfrastructurePlan plan) {
         long number =
                 watch(context).orElseThrow(() -> new Lagging("reviews are counted once the pull request is open"));
-        Forge forge = forges.of(context.settings().repository());
+        ObservedForge forge = observed(context.settings().repository());
+        Supplier<List<ForgeReview>> reviews =
+                context.settings().countsReviews() ? Concurrently.start(() -> forge.reviews(number)) : List::of;
         PullRequestSource source = context.change().getSpec().source.pullRequest;
         if (source != null) {
-            poller.watch(context.change(), forge, source.number);
+            poller.watch(context.change(), forge.source(), source.number);
             Optional<RuntimeException> obstacle = new SourcePullRequestCheck(context, forge, changes)
                     .obstacle(forge.get(source.number).orElseThrow(() -> ended(source.number)));
+            // The forge may be lagging, and no activity announces that it has caught up.
+            obstacle.ifPresent(any -> forge.forget(source.number));
             if (obstacle.isPresent() || !context.settings().countsReviews()) {
                 return new Reading(RoundReviews.recorded(context, plan), obstacle);
             }
             if (source.number == number) {
-                return new Reading(bound(context, forge, number, plan), Optional.empty());
+                return new Reading(bound(context, reviews.get(), plan), Optional.empty());
             }
         }
         String head = Objects.requireNonNullElse(
@@ -170,15 +197,15 @@ final class ReviewReader {
                     + ", so its reviews are not counted; change its target branch back, or withdraw the change");
         }
         return new Reading(
-                bound(context, forge, number, plan),
+                bound(context, reviews.get(), plan),
                 pull.state() == PullRequestState.Open ? Optional.empty() : Optional.of(ended(number)));
     }
 
     /** A review that is for the current plan gets the round's preview as its commit, which is what the ledger records. */
-    private RoundReviews bound(ChangeContext context, Forge forge, long number, InfrastructurePlan plan) {
+    private RoundReviews bound(ChangeContext context, List<ForgeReview> submitted, InfrastructurePlan plan) {
         PlanHeads heads = new PlanHeads(context, changes);
         String preview = context.change().getStatus().plan.head;
-        List<ForgeReview> reviews = ForgeReview.latest(forge.reviews(number)).stream()
+        List<ForgeReview> reviews = ForgeReview.latest(submitted).stream()
                 .map(review -> (review.decision() == Decision.APPROVE
                                 ? context.settings()
                                                 .roster()

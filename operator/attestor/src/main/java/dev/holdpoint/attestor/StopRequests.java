@@ -127,9 +127,12 @@ final class StopRequests {
             return List.of();
         }
         Instant now = clock.instant();
-        // The forge is not asked in an apply's first moments, when the pod's start waits for this reconcile.
+        // Until the pod is released, a stop keeps it from starting, so it must not be missed.
+        boolean unreleased = context.history()
+                .intent(context.stack(), context.change().getStatus().approval.order)
+                .isEmpty();
         Comments last = read.get(context.uid()).orElseGet(() -> new Comments(now, List.of()));
-        if (Duration.between(last.at(), now).abs().compareTo(READ_EVERY) >= 0) {
+        if (unreleased || Duration.between(last.at(), now).abs().compareTo(READ_EVERY) >= 0) {
             last = new Comments(now, fromForge(context, pull.number).orElse(last.requests()));
         }
         read.put(context.uid(), last);

@@ -45,7 +45,6 @@ import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.round.KeptApprovals;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.round.RoundJudge;
@@ -171,7 +170,7 @@ class AttestPerformerTest {
 
     /** A ledger that is rolled back to before a rejection must be noticed. */
     @Test
-    void the_new_votes_of_a_round_are_recorded_in_one_push_and_remembered() {
+    void the_new_votes_of_a_round_are_recorded_in_one_push() {
         world.git.atServer("update-ref", "refs/heads/holdpoint-ledger", "refs/heads/holdpoint-ledger~1");
         AttestorObservation seen = seen(world.shop.tag("ada", "reject", 1), world.shop.tag("ada", "approve", 1));
         AtomicInteger pushes = new AtomicInteger();
@@ -204,8 +203,6 @@ class AttestPerformerTest {
         History after = ledger().read(Optional.empty());
         assertThat(pushes).hasValue(1);
         assertThat(after.recorded(ShopWorld.UID, 1).votes()).hasSize(2);
-        assertThat(LedgerHeads.of(world.ports().stateStore().find(Shop.STACK).orElseThrow()))
-                .hasValue(after.head());
     }
 
     @Test
@@ -266,7 +263,7 @@ class AttestPerformerTest {
                 Optional.of(plan),
                 Optional.empty(),
                 Optional.empty());
-        AttestPerformer performer = Observers.performer(world, any -> null, List.of());
+        Observers.Performer performer = Observers.performer(world, any -> null, List.of());
         world.saysOfRules("rule D2 did not deny");
 
         assertThatThrownBy(() -> performer.perform(new AttestStep.WriteGrant(7L), seen))

@@ -8,10 +8,18 @@ import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.ledger.GitLedger;
+import dev.holdpoint.ports.Forges;
+import dev.holdpoint.reconcile.Lister;
+import dev.holdpoint.reconcile.MemoryBudget;
+import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.RequeueIntervals;
+import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.StatusWriter;
+import dev.holdpoint.reconcile.context.LedgerHeads;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -20,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pass that is to append while another does so ends, and appends when it is woken. */
+/** A reconcile hands its entry to the writer of the ledger, and returns. */
 @Tag("slow")
 class AttestRoleTest {
     @TempDir
@@ -29,7 +37,8 @@ class AttestRoleTest {
     private ShopWorld world;
     private JGitRepository repository;
     private InfrastructureChange refused;
-    private final LedgerAppendQueue turns = new LedgerAppendQueue(change -> {}, change -> true, ShopWorld.CLOCK);
+    private final List<Runnable> workers = new ArrayList<>();
+    private int appends;
 
     @BeforeEach
     void open() {
@@ -49,10 +58,28 @@ class AttestRoleTest {
         GitLedger ledger = new GitLedger(repository, world.shop.root(), world.shop.key("attestor"));
         ledger.read(Optional.empty());
         return new AttestRole(
-                Observers.withoutForge(world, null),
-                Observers.performer(world, any -> ledger, List.of()),
+                new LedgerWriter.Parts(
+                        new RoleDependencies(
+                                world.kube.client(),
+                                world.ports(),
+                                OperatorSignatures::good,
+                                Duration.ZERO,
+                                Runnable::run,
+                                Forges.NONE,
+                                Lister.uncached(world.kube.client()),
+                                (delay, task) -> workers.add(task)),
+                        world.changes(),
+                        Observers.withoutForge(world, null),
+                        Observers.steps(world, List.of()),
+                        any -> {
+                            appends++;
+                            return ledger;
+                        },
+                        world.ports().repositories(),
+                        new MemoryBudget(),
+                        any -> {}),
+                new AttestPerformer(world.ports(), List.of()),
                 new StatusWriter(world.kube.client(), ShopWorld.CLOCK, (before, now) -> {}),
-                turns,
                 new LinePlaces(world.changes(), ShopWorld.CLOCK),
                 ShopWorld.CLOCK);
     }
@@ -62,20 +89,6 @@ class AttestRoleTest {
                 .map(Proven::fact)
                 .filter(ChangeRefused.class::isInstance)
                 .count();
-    }
-
-    @Test
-    void it_waits_while_another_change_appends() {
-        InfrastructureChange other = new InfrastructureChange();
-        other.getMetadata().setUid("other");
-        turns.take("infra", other, false);
-
-        assertThat(role().reconcile(refused)).isEqualTo(RequeueIntervals.IDLE);
-        assertThat(recorded()).isZero();
-
-        turns.leave(other);
-        role().reconcile(refused);
-        assertThat(recorded()).isOne();
     }
 
     /** The controller says that the attestor is awaited, which is no news to anybody; the stack waits for it as well. */
@@ -92,12 +105,39 @@ class AttestRoleTest {
                 });
     }
 
-    @Test
-    void it_gives_the_turn_back_whatever_happens() {
-        role().reconcile(refused);
+    private InfrastructureChange another() {
         InfrastructureChange other = new InfrastructureChange();
-        other.getMetadata().setUid("other");
+        other.getMetadata().setNamespace("agents");
+        other.getMetadata().setName("other");
+        other.setSpec(refused.getSpec());
+        other.setStatus(refused.getStatus());
+        return world.kube.client().resource(other).create();
+    }
 
-        assertThat(turns.take("infra", other, false)).isTrue();
+    @Test
+    void the_entries_of_all_waiting_changes_go_into_one_push() {
+        AttestRole role = role();
+        assertThat(List.of(refused, another(), refused)).map(role::reconcile).containsOnly(RequeueIntervals.IDLE);
+        assertThat(recorded()).isZero();
+        assertThat(workers).hasSize(1);
+
+        workers.getFirst().run();
+
+        assertThat(recorded()).isEqualTo(2);
+        assertThat(appends).isOne();
+        assertThat(LedgerHeads.of(world.context(refused).state()))
+                .hasValue(world.context(refused).history().head());
+    }
+
+    @Test
+    void a_change_that_was_deleted_meanwhile_gets_no_entry_and_stops_no_other() {
+        AttestRole role = role();
+        InfrastructureChange deleted = another();
+        List.of(deleted, refused).forEach(role::reconcile);
+        world.kube.client().resource(deleted).delete();
+
+        workers.getFirst().run();
+
+        assertThat(recorded()).isOne();
     }
 }

@@ -1,9 +1,11 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.reconcile.Lister;
+import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import java.util.List;
@@ -13,13 +15,27 @@ import java.util.function.Function;
 final class Observers {
     private Observers() {}
 
-    /** A performer that never numbers an order together with votes. */
-    static AttestPerformer performer(
-            ShopWorld world, Function<ChangeRepository, Ledger> ledgers, List<ApplyHold> holds) {
-        return new AttestPerformer(
+    interface Performer {
+        Outcome perform(AttestStep step, AttestorObservation seen);
+    }
+
+    /** Takes each step at once, and never numbers an order together with votes. */
+    static Performer performer(ShopWorld world, Function<ChangeRepository, Ledger> ledgers, List<ApplyHold> holds) {
+        return (step, seen) -> {
+            if (!(step instanceof AttestStep.Append append)) {
+                return new AttestPerformer(world.ports(), holds).perform(step, seen);
+            }
+            LedgerBatch batch = new LedgerBatch(ledgers);
+            Outcome outcome = steps(world, holds).perform(append, seen, batch);
+            batch.push();
+            return outcome;
+        };
+    }
+
+    static LedgerSteps steps(ShopWorld world, List<ApplyHold> holds) {
+        return new LedgerSteps(
                 world.ports(),
                 Lister.uncached(world.kube.client()),
-                ledgers,
                 holds,
                 context -> {
                     throw new UnsupportedOperationException("this test observes the change itself");

@@ -52,6 +52,7 @@ final class ControllerPerformer {
     private final RejectedPushes pushes;
     private final RunReports reports;
     private final MergeOfChange merges;
+    private final GroupMerger merger;
     private final SshSigner operator;
     private final WarmPoolRefill next;
     private final PullRequestMerge pullRequests;
@@ -76,6 +77,7 @@ final class ControllerPerformer {
         this.pushes = parts.pushes();
         this.reports = parts.reports();
         this.merges = merges;
+        this.merger = new GroupMerger(clock);
         this.operator = parts.operator();
         this.next = next;
         this.pullRequests = pullRequests;
@@ -288,7 +290,16 @@ final class ControllerPerformer {
     }
 
     private Outcome merge(ChangeContext context) {
-        return switch (merges.merge(context)) {
+        return merger.merge(context, () -> {
+            MergeOfChange.Merging merging = merges.merge(context);
+            return new GroupMerger.Result(
+                    merging instanceof MergeOfChange.Merging.Draft(var draft) ? draft.parents() : List.of(),
+                    merge(context, merging));
+        });
+    }
+
+    private Outcome merge(ChangeContext context, MergeOfChange.Merging merging) {
+        return switch (merging) {
             case MergeOfChange.Merging.Done done -> Outcome.DONE;
             case MergeOfChange.Merging.Conflict conflict ->
                 Outcome.stalled("applied, but the base branch changed " + String.join(", ", conflict.files())

@@ -238,7 +238,13 @@ final class ControllerRole implements Role {
             case PLANNING -> planning(seen);
             case APPLYING -> RequeueIntervals.RUNNING;
             case APPROVED ->
-                seen.lane() instanceof QueuePosition.Busy ? RequeueIntervals.QUEUED : RequeueIntervals.RUNNING;
+                seen.lane() instanceof QueuePosition.Busy busy
+                        ? switch (busy.cause()) {
+                            case ORDER, LOCK, PAUSE -> RequeueIntervals.QUEUED;
+                            case CAPACITY -> RequeueIntervals.IN_GROUP;
+                            case CALENDAR -> RequeueIntervals.BEHIND;
+                        }
+                        : RequeueIntervals.RUNNING;
             // The entry that records it wakes it.
             case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
                 !seen.recorded()

@@ -42,13 +42,15 @@ import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.reconcile.watch.GroupWakes;
 import dev.holdpoint.reconcile.watch.LineWakes;
 import dev.holdpoint.reconcile.watch.PollSources;
-import dev.holdpoint.reconcile.watch.SkipUnchanged;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Constructs the controller from its parts. */
 public final class ControllerWiring {
+    /** A starting apply pod also waits for Git and the forge, so even a small cluster starts several. */
+    private static final int FEWEST_STARTS = 3;
+
     private final ChangeReconciler reconciler;
     private final ChangeReconciler pullRequests;
     private final Consumer<Executor> intake;
@@ -66,6 +68,7 @@ public final class ControllerWiring {
     }
 
     public ControllerWiring(RoleDependencies parts, SshSigner operator, int concurrentPlans) {
+        int starts = Math.max(FEWEST_STARTS, concurrentPlans);
         RecentSettings recent = new RecentSettings(parts.ports().settings(), System::nanoTime);
         this.ports = parts.ports().with(recent);
         Changes changes = new Changes(parts.client());
@@ -82,7 +85,7 @@ public final class ControllerWiring {
                 rounds,
                 reports,
                 new StackQueue(
-                        changes, parts.ports().stateStore(), parts.ports().clock()),
+                        changes, parts.ports().stateStore(), parts.ports().clock(), starts),
                 successions,
                 turns,
                 operator);
@@ -103,7 +106,8 @@ public final class ControllerWiring {
                 poller,
                 unapplied,
                 new Revisions(successions::predecessor, successions::successor),
-                changes);
+                changes,
+                this::wakePullRequest);
         ChangeSplitter splitter = pullRequestRole.splitter();
         Role role = new ControllerRole(
                 new ControllerObserver(ports, shared, changes, splitter::observe),
@@ -128,7 +132,8 @@ public final class ControllerWiring {
                                 new StackLine(changes, ports.clock()),
                                 this::wake),
                         changes,
-                        this::wake),
+                        this::wake,
+                        starts),
                 changes,
                 versions);
         this.drift = new DriftDetector(parts, changes, rounds.memoryBudget());
@@ -138,9 +143,7 @@ public final class ControllerWiring {
         this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
 
         this.pullRequests = ChangeReconciler.following(
-                new SkipUnchanged(pullRequestRole, poller, pullRequestRole::version),
-                new Changes(parts.client()),
-                new SeenVersions(System::nanoTime));
+                pullRequestRole, new Changes(parts.client()), new SeenVersions(System::nanoTime));
         this.intake = executor -> {
             poller.run();
             pullRequestRole.takeIn(executor);

@@ -3,6 +3,7 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
@@ -16,8 +17,10 @@ import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StackLine;
 import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.review.derive.Calendars;
 import dev.holdpoint.review.text.ImportCommandLine;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,7 +45,11 @@ final class StackQueue {
     private final StateStore stateStore;
     private final Clock clock;
 
-    StackQueue(Changes changes, StateStore stateStore, Clock clock) {
+    private final int starts;
+
+    /** @param starts how many apply pods of one pull request may be starting, or waiting for room */
+    StackQueue(Changes changes, StateStore stateStore, Clock clock, int starts) {
+        this.starts = starts;
         this.changes = changes;
         this.stateStore = stateStore;
         this.clock = clock;
@@ -53,7 +60,9 @@ final class StackQueue {
         StateView state = new StateView(context.state());
         Optional<QueuePosition> busy = atWork(context)
                 .or(() -> inFront(context))
-                .or(() -> context.pause().map(why -> new QueuePosition.Busy(why, QueuePosition.Busy.Cause.PAUSE)));
+                .or(() -> context.pause().map(why -> new QueuePosition.Busy(why, QueuePosition.Busy.Cause.PAUSE)))
+                .or(() -> afterWindow(context))
+                .or(() -> behindGroup(context));
         if (busy.isPresent()) {
             return busy.get();
         }
@@ -63,6 +72,32 @@ final class StackQueue {
                 .filter(now -> new StateView(now).lastOrder() == state.lastOrder())
                 .<QueuePosition>map(now -> new QueuePosition.Clear())
                 .orElseGet(() -> new QueuePosition.Busy("another change's apply started first"));
+    }
+
+    /** The pod of an order that was queued beyond its apply window would refuse it. */
+    private Optional<QueuePosition> afterWindow(ChangeContext context) {
+        List<PolicySpec> policies = context.settings().policySpecs();
+        return Calendars.closed(policies, clock.instant())
+                .filter(any -> Calendars.closed(policies, clock.instant().minus(TO_MARK))
+                        .isPresent())
+                .map(closed -> new QueuePosition.Busy(
+                        "approved, and not applied yet: " + Calendars.words(closed),
+                        QueuePosition.Busy.Cause.CALENDAR));
+    }
+
+    /** The cluster serves waiting pods in turn, so those of a wide pull request must not all queue before everybody else's. */
+    private Optional<QueuePosition> behindGroup(ChangeContext context) {
+        boolean behind = ChangeGroup.stacksOf(context.change()).size() > starts
+                && ChangeGroup.of(context.change(), changes).toStart().stream()
+                                .map(ChangeGroup::stack)
+                                .takeWhile(stack -> !stack.equals(context.stack()))
+                                .count()
+                        >= starts;
+        return behind
+                ? Optional.of(new QueuePosition.Busy(
+                        "approved, and queued: other stacks of the pull request start first",
+                        QueuePosition.Busy.Cause.CAPACITY))
+                : Optional.empty();
     }
 
     ReplanTurn replanTurn(InfrastructureChange change) {

@@ -62,7 +62,8 @@ class EndedChangeTest {
                 new StackQueue(
                         world.changes(),
                         world.ports().stateStore(),
-                        world.ports().clock()),
+                        world.ports().clock(),
+                        3),
                 new Successions(new Changes(world.kube.client()), (namespace, name) -> {}),
                 new PlanTurns(
                         1,

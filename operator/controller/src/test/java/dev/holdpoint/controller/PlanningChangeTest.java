@@ -63,7 +63,8 @@ class PlanningChangeTest {
                 new StackQueue(
                         world.changes(),
                         world.ports().stateStore(),
-                        world.ports().clock()),
+                        world.ports().clock(),
+                        3),
                 new Successions(new Changes(world.kube.client()), (namespace, name) -> {}),
                 new PlanTurns(
                         1,

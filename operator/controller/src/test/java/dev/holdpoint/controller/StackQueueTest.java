@@ -79,7 +79,8 @@ class StackQueueTest {
         return new StackQueue(
                         world.changes(),
                         world.ports().stateStore(),
-                        world.ports().clock())
+                        world.ports().clock(),
+                        3)
                 .lane(seen);
     }
 

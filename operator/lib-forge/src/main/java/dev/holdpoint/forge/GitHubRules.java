@@ -1,6 +1,7 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forge.UnmetRule;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -23,7 +25,8 @@ record GitHubRules(GitHubApi api) {
     private static final Set<String> PASSED = Set.of("success", "neutral", "skipped");
 
     List<UnmetRule> unmet(Forge.PullRequest pull) {
-        JsonNode now = api.get(api.repo + "/pulls/" + pull.number()).body();
+        Supplier<JsonNode> current = Concurrently.start(
+                () -> api.get(api.repo + "/pulls/" + pull.number()).body());
         GitHubBranch base = GitHubBranch.read(api, pull.base());
         List<UnmetRule> unmet = new ArrayList<>(checks(base, pull.headCommit()));
         if (base.hasClassic() || base.has("pull_request") || hasRejection(pull.number())) {
@@ -31,6 +34,7 @@ record GitHubRules(GitHubApi api) {
                     .map(facts -> reviews(base, facts))
                     .orElse(List.of(UNREADABLE_REVIEWS)));
         }
+        JsonNode now = current.get();
         if (now.path("draft").asBoolean()) {
             unmet.add(UnmetRules.DRAFT);
         }

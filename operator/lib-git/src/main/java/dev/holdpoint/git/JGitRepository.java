@@ -14,6 +14,7 @@ import dev.holdpoint.ports.UntrustedRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +49,13 @@ public final class JGitRepository implements Repository, AutoCloseable {
     private final Optional<LedgerCopy> ledger;
     private final LocalReading reading;
     private final Repacker repacker;
-    private final SingleFlight<Refs> fetches = new SingleFlight<>();
-    private final CircuitBreaker breaker;
+    private final RefSnapshot snapshot;
+    private final FollowedRefs followed;
+    private final CombinedPushes pushes = new CombinedPushes(this::send);
+    private volatile Duration snapshotLife = Duration.ZERO;
+
+    /** The repository whose ledger this is. */
+    private Optional<JGitRepository> owner = Optional.empty();
 
     /** All branches and tags of the remote. */
     public JGitRepository(Path folder, GitRemote remote) {
@@ -81,7 +87,8 @@ public final class JGitRepository implements Repository, AutoCloseable {
         this(folder, remote, scope, style, () -> Optional.of(credential.get()), System::nanoTime);
     }
 
-    private JGitRepository(
+    /** @param clock as {@link System#nanoTime} */
+    public JGitRepository(
             Path folder,
             GitRemote remote,
             RefScope scope,
@@ -101,7 +108,9 @@ public final class JGitRepository implements Repository, AutoCloseable {
         } catch (IOException e) {
             throw new Stalled("The cache folder of " + remote.shown() + " cannot be written.", e);
         }
-        this.breaker = new CircuitBreaker(clock);
+        CircuitBreaker breaker = new CircuitBreaker(clock);
+        this.snapshot = new RefSnapshot(this::ask, breaker, clock);
+        this.followed = new FollowedRefs(clock);
         this.repacker = new Repacker(own, clock);
         RemoteObjects objects = new RemoteObjects(remote, scope, gitTransport, breaker);
         ShallowCopy shallow = new ShallowCopy(own, FilterSpec.NO_FILTER, DEPTH, 2);
@@ -117,21 +126,26 @@ public final class JGitRepository implements Repository, AutoCloseable {
                 history,
                 remote.limits().object());
         LargeFiles.Search search = (ref, came, mostBytes) -> locally(() -> files.in(ref, came, mostBytes));
-        TrustedRefs.Fetch trusted = (wanted, keepOthers) -> objects.refs(
-                own,
-                scope.shallow() ? shallow.newest() : new FetchDepth.Full(),
+        TrustedRefs.Fetch trusted = (wanted, keepOthers) -> followed.along(
                 scope,
-                wanted,
-                keepOthers,
-                Long.MAX_VALUE);
+                listed -> objects.refs(
+                        own,
+                        scope.shallow() ? shallow.newest() : new FetchDepth.Full(),
+                        listed,
+                        (name, id) -> scope.holds(name) && wanted.test(name, id),
+                        keepOthers,
+                        Long.MAX_VALUE));
         UntrustedRefs.Line untrusted = (about, wanted, mostBytes) ->
                 objects.refs(local.current(), new FetchDepth.Full(), about, wanted, true, mostBytes);
         this.trustedRefs = new TrustedRefs(remote, own, scope, trusted, search);
-        this.untrustedRefs = new UntrustedRefs(remote, local, untrusted, scope, search);
+        this.untrustedRefs = new UntrustedRefs(remote, local, untrusted, scope, search, followed);
         this.ledger = scope.hasLedgerApart()
-                ? Optional.of(new LedgerCopy(new JGitRepository(
-                        folder.resolve("ledger"), remote, LedgerCopy.SCOPE, style, credentials, clock)))
+                ? Optional.of(new LedgerCopy(
+                        new JGitRepository(
+                                folder.resolve("ledger"), remote, LedgerCopy.SCOPE, style, credentials, clock),
+                        clock))
                 : Optional.empty();
+        ledger.ifPresent(copy -> copy.repository().owner = Optional.of(this));
         this.reading = new LocalReading(local::current, remote, history, trustedRefs::whyMissing);
     }
 
@@ -159,7 +173,23 @@ public final class JGitRepository implements Repository, AutoCloseable {
 
     @Override
     public Refs fetch() {
-        return breaker.call(() -> fetches.look(this::ask));
+        return snapshot.fetch();
+    }
+
+    /** For a process that polls: {@link #lastFetched} answers from the last fetch for this long. */
+    public JGitRepository keepingRefsFor(Duration life) {
+        snapshotLife = life;
+        return this;
+    }
+
+    @Override
+    public Refs lastFetched() {
+        return isPolled() ? snapshot.notOlderThan(snapshotLife) : fetch();
+    }
+
+    @Override
+    public boolean isPolled() {
+        return !snapshotLife.isZero();
     }
 
     private Refs ask() {
@@ -192,15 +222,37 @@ public final class JGitRepository implements Repository, AutoCloseable {
 
     @Override
     public PushResult push(List<RefMove> moves) {
-        BoundedRepository from = local.current();
-        PushResult result = locally(() -> history.push(
-                from,
-                () -> gitTransport.talk(
-                        from,
-                        remote.limits().transfer(),
-                        (line, session) -> Pushing.push(line, session, from, moves))));
+        boolean ofChanges = moves.stream().allMatch(move -> scope.holds(move.ref()) && !scope.requires(move.ref()));
+        PushResult result = ofChanges ? pushes.push(moves) : send(moves);
         // Each server has other words for a race that was lost between its list of refs and the push.
         return result instanceof PushResult.Denied denied ? lostOr(denied, moves) : result;
+    }
+
+    private PushResult send(List<RefMove> moves) {
+        BoundedRepository from = local.current();
+        boolean done = false;
+        try {
+            PushResult result = locally(() -> history.push(
+                    from,
+                    () -> gitTransport.talk(
+                            from,
+                            remote.limits().transfer(),
+                            (line, session) -> Pushing.push(line, session, from, moves))));
+            done = result instanceof PushResult.Done;
+            return result;
+        } finally {
+            owner.orElse(this).pushed(moves, done);
+        }
+    }
+
+    private void pushed(List<RefMove> moves, boolean done) {
+        moves.forEach(followed::moved);
+        if (done) {
+            ledger.ifPresent(copy -> moves.forEach(copy::pushed));
+            snapshot.pushed(moves.stream().filter(move -> lists(move.ref())).toList());
+        } else {
+            snapshot.discard();
+        }
     }
 
     private PushResult lostOr(PushResult.Denied denied, List<RefMove> moves) {

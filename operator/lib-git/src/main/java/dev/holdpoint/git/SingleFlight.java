@@ -1,7 +1,7 @@
 package dev.holdpoint.git;
 
+import dev.holdpoint.ports.Concurrently;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
@@ -27,11 +27,7 @@ final class SingleFlight<T> {
         if (leads) {
             lead(mine, look);
         }
-        try {
-            return mine.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        return Concurrently.result(mine);
     }
 
     private void lead(CompletableFuture<T> mine, Supplier<T> look) {

@@ -33,6 +33,7 @@ final class UntrustedRefs {
     private final QuarantineStore store;
     private final Line line;
     private final RefScope scope;
+    private final FollowedRefs followed;
     private final LargeFiles.Search largeFiles;
 
     /** By object id of a ref that is refused: its large files. */
@@ -44,7 +45,14 @@ final class UntrustedRefs {
     /** What may come is measured and comes under it, so that many passes at once do not each take all of it. */
     private final ReentrantLock one = new ReentrantLock();
 
-    UntrustedRefs(GitRemote remote, QuarantineStore store, Line line, RefScope scope, LargeFiles.Search largeFiles) {
+    UntrustedRefs(
+            GitRemote remote,
+            QuarantineStore store,
+            Line line,
+            RefScope scope,
+            LargeFiles.Search largeFiles,
+            FollowedRefs followed) {
+        this.followed = followed;
         this.largeFiles = largeFiles;
         this.remote = remote;
         this.store = store;
@@ -121,6 +129,10 @@ final class UntrustedRefs {
     }
 
     UntrustedRef bring(Refs seen, String ref) throws IOException {
+        Optional<String> known = known(seen, ref);
+        if (known.isPresent() && store.current().kept().contains(known.get())) {
+            return new UntrustedRef.Here(known.get());
+        }
         one.lock();
         try {
             return ask(seen, ref);
@@ -152,10 +164,17 @@ final class UntrustedRefs {
 
     /** Whoever has no list of agents' branches, or not all of it, asks where this one points before anything of it comes. */
     Optional<String> pointsAt(Refs seen, String ref) throws IOException {
-        Optional<String> told = scope.holds(ref) ? seen.at(ref) : Optional.empty();
-        return told.isPresent()
-                ? told
-                : Optional.ofNullable(names(RefScope.only(ref)).get(ref));
+        Optional<String> known = known(seen, ref);
+        if (known.isPresent()) {
+            return known;
+        }
+        Optional<String> tip = Optional.ofNullable(names(RefScope.only(ref)).get(ref));
+        tip.filter(any -> !scope.holds(ref)).ifPresent(it -> followed.found(ref, it));
+        return tip;
+    }
+
+    private Optional<String> known(Refs seen, String ref) {
+        return scope.holds(ref) ? seen.at(ref) : followed.tip(ref);
     }
 
     /** The list has a bound of its own: it is asked for even when there is room for nothing more. */
@@ -212,7 +231,12 @@ final class UntrustedRefs {
      */
     UntrustedRef holding(Refs seen, String where, String commit, Predicate<String> contains) throws IOException {
         if (!where.endsWith("/")) {
-            return within(seen, where, commit, contains);
+            boolean polled = followed.tip(where).isPresent();
+            UntrustedRef found = within(seen, where, commit, contains);
+            // The forge can report a push before the next poll does.
+            return !(found instanceof UntrustedRef.Here) && polled && followed.forget(where)
+                    ? within(seen, where, commit, contains)
+                    : found;
         }
         SortedMap<String, String> branches = new TreeMap<>();
         if (scope.holds(where)) {

@@ -53,7 +53,8 @@ class UntrustedRefsTest {
         GitRemote.Limits limits =
                 new GitRemote.Limits(Duration.ZERO, Duration.ZERO, 4 * EACH, EACH, 5, limits(together));
         GitRemote remote = new GitRemote("https://git", Optional.empty(), Optional.empty(), Optional.empty(), limits);
-        return new UntrustedRefs(remote, store, this::answer, RefScope.ALL, (ref, came, most) -> List.of());
+        return new UntrustedRefs(
+                remote, store, this::answer, RefScope.ALL, (ref, came, most) -> List.of(), new FollowedRefs(() -> 0));
     }
 
     private UntrustedRefs.Came answer(RefScope about, BiPredicate<String, String> wanted, long mostBytes) {
@@ -95,7 +96,8 @@ class UntrustedRefsTest {
                 store,
                 this::answer,
                 RefScope.of("main", "payments", "chg"),
-                (ref, came, most) -> List.of());
+                (ref, came, most) -> List.of(),
+                new FollowedRefs(() -> 0));
 
         assertThatThrownBy(() -> untrustedRefs.holding(NOTHING_LISTED, "refs/heads/agents/", TIP, tip -> true))
                 .isInstanceOf(Unavailable.class)

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.eclipse.jgit.util.FS;
 
 /** The shop's repository on a disk, made by real git, and the attestor's ledger in it. */
@@ -140,5 +141,21 @@ public final class GitShop {
         command.add(clone.toString());
         Processes.must(folder, command.toArray(String[]::new));
         return clone;
+    }
+
+    /** @param conversation runs before each fetch and push */
+    public JGitRepository repository(RefScope scope, LongSupplier clock, Runnable conversation) {
+        GitRemote remote =
+                hosted.map(Hosted::remote).orElseGet(() -> remote(server.toUri().toString()));
+        return new JGitRepository(
+                folder.resolve("objects" + clones++),
+                remote,
+                scope,
+                CommitStyle.of(shop.repository(1, "attestor").getSpec()),
+                () -> {
+                    conversation.run();
+                    return remote.credential();
+                },
+                clock);
     }
 }

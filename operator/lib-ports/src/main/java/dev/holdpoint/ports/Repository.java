@@ -57,6 +57,18 @@ public interface Repository {
         return fetch();
     }
 
+    /** Makes {@link #lastFetched} at least as new as this call. */
+    default void refresh() {
+        if (isPolled()) {
+            fetch();
+        }
+    }
+
+    /** Whether {@link #lastFetched} can be older than its call. */
+    default boolean isPolled() {
+        return false;
+    }
+
     /** Whether {@link #fetch} reports a ref of this full name. People's branches and pull requests are not listed. */
     default boolean lists(String ref) {
         return true;
@@ -64,7 +76,7 @@ public interface Repository {
 
     /**
      * Fetches what one ref points at, within the size budget for untrusted refs. A ref that is not listed is looked up at the
-     * remote on each call.
+     * remote once, and then with each {@link #fetch}.
      *
      * @param ref full name of any branch, or of a pull request's head such as {@code refs/pull/7/head}
      */

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Runs as Kubernetes Jobs. Read uncached. */
 public interface Runs {
@@ -65,7 +66,7 @@ public interface Runs {
      * @param attempt which attempt
      * @param podUid UID of its pod; empty while there is none
      * @param ended why it will deliver nothing more (finished, failed, evicted, over its time); empty while it works
-     * @param made when its Job was made
+     * @param made when its Job was made; for an apply, when its pod was created or got its node, if that is later
      * @param settings digest of the settings that it was made from, as its Job says; empty when it does not
      * @param uncopied how the container that brings the engine failed; empty when it did not, or not yet
      * @param unstarted present while nothing of it has run that could ask for the lock; for apply runs
@@ -120,6 +121,13 @@ public interface Runs {
     record Unstarted(String why, boolean denied) {
         public Unstarted(String why) {
             this(why, false);
+        }
+
+        /** Kubernetes has no field for this cause, only the words of its scheduler and of its quota admission. */
+        public boolean lacksRoom() {
+            return !denied
+                    && Stream.of("Insufficient ", "Too many pods", "exceeded quota")
+                            .anyMatch(why::contains);
         }
     }
 }

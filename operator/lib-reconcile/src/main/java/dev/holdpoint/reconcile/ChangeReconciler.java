@@ -3,9 +3,6 @@ package dev.holdpoint.reconcile;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.ports.Lagging;
-import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -18,7 +15,6 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
-import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,8 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Connects a {@link Role} to the operator SDK. A reconcile takes steps until one must wait.
@@ -45,10 +39,6 @@ import org.slf4j.LoggerFactory;
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 10, timeUnit = TimeUnit.MINUTES))
 @GradualRetry(maxAttempts = -1, initialInterval = 3_000, intervalMultiplier = 2, maxInterval = 300_000)
 public final class ChangeReconciler implements Reconciler<InfrastructureChange> {
-    private static final Logger LOG = LoggerFactory.getLogger(ChangeReconciler.class);
-
-    /** An admission policy says Forbidden, a rule or a limit of the kind itself says Unprocessable Content (RFC 9110, 15.5.21). */
-    private static final Set<Integer> REFUSALS = Set.of(HttpURLConnection.HTTP_FORBIDDEN, 422);
 
     /** More than a round has between two waits. After so many, the changes that wait for a thread have their turn. */
     private static final int MAX_STEPS = 16;
@@ -64,7 +54,7 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
     private final Set<ResourceID> woken = ConcurrentHashMap.newKeySet();
     private final RunningTasks running = new RunningTasks(System::nanoTime);
     private final SeenVersions versions;
-    private final Backoff patience = new Backoff();
+    private final StepFailures failures;
     private volatile Supplier<Stream<InfrastructureChange>> known = Stream::empty;
     private volatile Predicate<ResourceID> cached = any -> true;
 
@@ -81,6 +71,7 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
         this.following = following;
         this.versions = versions;
         this.role = role;
+        this.failures = new StepFailures(role);
         this.changes = changes;
     }
 
@@ -115,11 +106,6 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
     /** The reconciles that are running now. */
     public RunningTasks running() {
         return running;
-    }
-
-    /** Whether the informer still has it; one of the same name counts. */
-    public boolean exists(InfrastructureChange change) {
-        return cached.test(ResourceID.fromResource(change));
     }
 
     /** Whether its end is recorded and cleaned up, so that what moves elsewhere does not concern it. */
@@ -157,7 +143,7 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
         if (waiting.isPresent()) {
             return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(waiting.get());
         }
-        String task = "the reconcile of " + nameOf(cached);
+        String task = "the reconcile of " + StepFailures.nameOf(cached);
         running.begin(task);
         try {
             Duration again = step(cached);
@@ -192,69 +178,16 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
             change = changes.find(
                     cached.getMetadata().getNamespace(), cached.getMetadata().getName());
         } catch (KubernetesClientException e) {
-            LOG.warn("role={} change={} not read: {}", role.name(), nameOf(cached), e.getMessage());
-            return patience.after(nameOf(cached));
+            return failures.unread(cached, e);
         }
         if (change.isEmpty()) {
-            patience.reset(nameOf(cached));
+            failures.forget(cached);
             // The SDK drops the delay with the deleted change.
             return RequeueIntervals.IDLE;
         }
         versions.saw(change.get());
-        Duration again = reconcile(change.get());
+        Duration again = failures.guard(change.get(), () -> role.reconcile(change.get()));
         atRest.saw(change.get(), again);
         return again;
-    }
-
-    private Duration reconcile(InfrastructureChange change) {
-        try {
-            Duration again = role.reconcile(change);
-            patience.reset(nameOf(change));
-            return again;
-        } catch (Unavailable e) {
-            Optional<Duration> soon = e instanceof Lagging ? patience.afterLag(nameOf(change)) : Optional.empty();
-            if (soon.isPresent()) {
-                return soon.get();
-            }
-            say(change, e.getMessage(), false);
-            return patience.after(nameOf(change));
-        } catch (Stalled e) {
-            say(change, e.getMessage(), true);
-            return patience.after(nameOf(change));
-        } catch (StackOverflowError e) {
-            // Fail only this reconcile: a restarted role would meet the same change again.
-            say(change, "something of it is nested too deeply to be looked at", true);
-            return RequeueIntervals.IDLE;
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return RequeueIntervals.AT_ONCE;
-            }
-            LOG.warn("role={} change={} api={} {}", role.name(), nameOf(change), e.getCode(), e.getMessage());
-            if (REFUSALS.contains(e.getCode())) {
-                // Asked again it says the same; who looks at the change must see that it does not move and why.
-                say(change, "the API server denies what comes next: " + reason(e), true);
-            }
-            return patience.after(nameOf(change));
-        }
-    }
-
-    private void say(InfrastructureChange change, String why, boolean administrator) {
-        LOG.warn(
-                "role={} change={} {}={}", role.name(), nameOf(change), administrator ? "stalled" : "unavailable", why);
-        try {
-            role.trouble(change, why, administrator);
-        } catch (KubernetesClientException e) {
-            LOG.warn("role={} change={} status not written: {}", role.name(), nameOf(change), e.getMessage());
-        }
-    }
-
-    private static String reason(KubernetesClientException e) {
-        return e.getStatus() == null || e.getStatus().getMessage() == null
-                ? e.getMessage()
-                : e.getStatus().getMessage();
-    }
-
-    private static String nameOf(InfrastructureChange change) {
-        return change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
     }
 }

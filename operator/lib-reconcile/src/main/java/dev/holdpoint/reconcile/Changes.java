@@ -8,9 +8,11 @@ import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
 /** Reads changes from the API server. Their contents are never cached. */
 public final class Changes {
     private static final int MAX_CACHED = 1000;
+    private static final ThreadLocal<Map<List<String>, List<InfrastructureChange>>> LISTED = new ThreadLocal<>();
 
     private final KubernetesClient client;
 
@@ -118,13 +121,28 @@ public final class Changes {
     /** The changes in a change's namespace that have the same value of a label. */
     public List<InfrastructureChange> withSameLabel(InfrastructureChange change, String label) {
         String value = change.getMetadata().getLabels().get(label);
-        return value == null
-                ? List.of(change)
-                : client.resources(InfrastructureChange.class)
-                        .inNamespace(change.getMetadata().getNamespace())
-                        .withLabel(label, value)
-                        .list()
-                        .getItems();
+        return value == null ? List.of(change) : labelled(change.getMetadata().getNamespace(), label, value);
+    }
+
+    public List<InfrastructureChange> labelled(String namespace, String label, String value) {
+        return Objects.requireNonNullElseGet(LISTED.get(), HashMap<List<String>, List<InfrastructureChange>>::new)
+                .computeIfAbsent(
+                        List.of(namespace, label, value),
+                        any -> client.resources(InfrastructureChange.class)
+                                .inNamespace(namespace)
+                                .withLabel(label, value)
+                                .list()
+                                .getItems());
+    }
+
+    /** Runs steps that create no change, and lists the changes of each pull request only once for them. */
+    public static <T> T listingOnce(Supplier<T> steps) {
+        LISTED.set(new HashMap<>());
+        try {
+            return steps.get();
+        } finally {
+            LISTED.remove();
+        }
     }
 
     /** The UIDs of all that exist. */

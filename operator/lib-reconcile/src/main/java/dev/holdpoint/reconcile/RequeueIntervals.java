@@ -23,6 +23,9 @@ public final class RequeueIntervals {
     /** While another order of the stack is at work: its state wakes whoever waits. */
     public static final Duration BEHIND = Duration.ofMinutes(1);
 
+    /** While the other stacks of a pull request are applied. Its turn and the merge wake the change. */
+    public static final Duration IN_GROUP = Duration.ofSeconds(30);
+
     /** While people think, or the ledger is to be written; whoever writes wakes it before. */
     public static final Duration IDLE = Duration.ofMinutes(10);
 

@@ -19,15 +19,31 @@ public record RoleDependencies(
         Duration watchInterval,
         Executor beside,
         Forges forges,
-        Lister lister) {
+        Lister lister,
+        BatchRunner batches) {
+    /** For a process that has no threads for batches. */
+    public RoleDependencies(
+            KubernetesClient client,
+            Ports ports,
+            CommitSignatures signatures,
+            Duration watchInterval,
+            Executor beside,
+            Forges forges,
+            Lister lister) {
+        this(client, ports, signatures, watchInterval, beside, forges, lister, BatchRunner.INLINE);
+    }
+
+    public RoleDependencies with(BatchRunner runner) {
+        return new RoleDependencies(client, ports, signatures, watchInterval, beside, forges, lister, runner);
+    }
 
     /** The same parts with these forges. */
     public RoleDependencies with(Forges others) {
-        return new RoleDependencies(client, ports, signatures, watchInterval, beside, others, lister);
+        return new RoleDependencies(client, ports, signatures, watchInterval, beside, others, lister, batches);
     }
 
     /** The same parts with this source for periodic tasks. */
     public RoleDependencies with(Lister cache) {
-        return new RoleDependencies(client, ports, signatures, watchInterval, beside, forges, cache);
+        return new RoleDependencies(client, ports, signatures, watchInterval, beside, forges, cache, batches);
     }
 }

@@ -65,10 +65,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The shop's repository, made by real git, its ledger and its settings, in front of an API server that stores what it is
@@ -85,6 +87,7 @@ public final class ShopWorld implements AutoCloseable {
     public final Path clone;
     private final JGitRepository repository;
     private final Ports ports;
+    private final List<JGitRepository> copies = new ArrayList<>();
 
     /** How the operator downloads modules, in roles that are started from now on. */
     public Optional<ModuleDownloader> operatorModules = Optional.empty();
@@ -364,6 +367,7 @@ public final class ShopWorld implements AutoCloseable {
 
     @Override
     public void close() {
+        copies.forEach(JGitRepository::close);
         repository.close();
         kube.close();
     }
@@ -374,5 +378,11 @@ public final class ShopWorld implements AutoCloseable {
         edit.accept(policy.getSpec());
         git.append(shop.settings(policy, "ada", "ben"));
         kube.client().resource(policy).update();
+    }
+
+    /** A copy of the repository for one role alone, which is closed with this world. */
+    public JGitRepository rolesRepository(LongSupplier nanos, Runnable conversation) {
+        copies.add(git.repository(RefScope.ofRole("main"), nanos, conversation));
+        return copies.getLast();
     }
 }

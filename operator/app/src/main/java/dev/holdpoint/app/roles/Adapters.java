@@ -10,7 +10,6 @@ import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
 import dev.holdpoint.git.ledger.GitLedgerReader;
-import dev.holdpoint.git.ledger.LedgerAtSource;
 import dev.holdpoint.git.ledger.PunctualLedger;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.KubeGrants;
@@ -25,7 +24,6 @@ import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.Ledger;
-import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.Runs;
@@ -56,7 +54,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** Creates the adapters that implement a process's ports, once per repository. */
 public final class Adapters {
@@ -68,7 +65,7 @@ public final class Adapters {
     private final Cipher cipher;
     private final PlanShare plans;
     private final CanonicalSettings texts = new CanonicalSettings();
-    private final Map<String, Repository> sources = new ConcurrentHashMap<>();
+
     private final Map<String, Repository> repositories = new ConcurrentHashMap<>();
     private final Map<String, GitLedgerReader> readers = new ConcurrentHashMap<>();
     private final Map<String, Ledger> ledgers = new ConcurrentHashMap<>();
@@ -96,19 +93,24 @@ public final class Adapters {
      *
      * @param logins asked before each fetch and push
      * @param folder for Git objects; losing it costs a fetch
-     * @param view what it sees of a repository: the thing itself, or one that remembers for a moment
+     * @param snapshotLife for how long reconciles use the refs of the last fetch; zero in a process that does not poll
      * @param scope which refs of it
      * @param limits how much of it
      */
     public record Git(
             GitLogins logins,
             Path folder,
-            UnaryOperator<Repository> view,
+            Duration snapshotLife,
             Function<ChangeRepository, RefScope> scope,
             GitRemote.Limits limits) {
         /** The refs that a role polls. */
-        Git(GitLogins logins, Path folder, UnaryOperator<Repository> view) {
-            this(logins, folder, view, spec -> RefScope.ofRole(spec.getSpec().baseBranch), GitRemote.Limits.USUAL);
+        Git(GitLogins logins, Path folder, Duration snapshotLife) {
+            this(
+                    logins,
+                    folder,
+                    snapshotLife,
+                    spec -> RefScope.ofRole(spec.getSpec().baseBranch),
+                    GitRemote.Limits.USUAL);
         }
     }
 
@@ -161,42 +163,35 @@ public final class Adapters {
     /** A ledger that can append, for the one role that has its key. */
     Ledger ledger(ChangeRepository spec, SshSigner attestor, ServerTime time) {
         return ledgers.computeIfAbsent(
-                key(spec), k -> new PunctualLedger(atSource(spec).writer(attestor), time));
+                key(spec), k -> new PunctualLedger(reader(spec).writer(attestor), time));
     }
 
-    private LedgerReader reader(ChangeRepository spec) {
-        return new LedgerAtSource(repository(spec), atSource(spec));
-    }
-
-    private GitLedgerReader atSource(ChangeRepository spec) {
+    private GitLedgerReader reader(ChangeRepository spec) {
         git.logins().check(spec);
         return readers.computeIfAbsent(
                 key(spec),
                 k -> new GitLedgerReader(
-                        source(spec),
+                        repository(spec),
                         rosterPin,
                         SshPublicKey.parseLine(spec.getSpec().attestorKey).ok()));
     }
 
     private Repository repository(ChangeRepository spec) {
         git.logins().check(spec);
-        return repositories.computeIfAbsent(key(spec), k -> git.view().apply(source(spec)));
-    }
-
-    private Repository source(ChangeRepository spec) {
-        return sources.computeIfAbsent(
+        return repositories.computeIfAbsent(
                 key(spec),
                 k -> new JGitRepository(
-                        git.folder().resolve(k),
-                        new GitRemote(
-                                spec.getSpec().url,
-                                Optional.ofNullable(spec.getSpec().caBundle),
-                                Optional.ofNullable(spec.getSpec().hostKey),
-                                Optional.empty(),
-                                git.limits()),
-                        git.scope().apply(spec),
-                        CommitStyle.of(spec.getSpec()),
-                        () -> credential(spec)));
+                                git.folder().resolve(k),
+                                new GitRemote(
+                                        spec.getSpec().url,
+                                        Optional.ofNullable(spec.getSpec().caBundle),
+                                        Optional.ofNullable(spec.getSpec().hostKey),
+                                        Optional.empty(),
+                                        git.limits()),
+                                git.scope().apply(spec),
+                                CommitStyle.of(spec.getSpec()),
+                                () -> credential(spec))
+                        .keepingRefsFor(git.snapshotLife()));
     }
 
     private GitRemote.Credential credential(ChangeRepository spec) {

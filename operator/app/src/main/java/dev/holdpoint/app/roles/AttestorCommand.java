@@ -6,7 +6,6 @@ import dev.holdpoint.attestor.AttestorWiring;
 import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.aws.recovery.AwsRecoveryPoints;
 import dev.holdpoint.core.approval.SshSigner;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.reconcile.RoleDependencies;
 import java.util.Map;
@@ -21,12 +20,6 @@ import picocli.CommandLine.Command;
 public final class AttestorCommand extends RoleCommand {
     public AttestorCommand() {
         super(RunEndpoint.ATTESTOR);
-    }
-
-    /** Votes are counted as they stand at the source. */
-    @Override
-    Repository view(Repository source) {
-        return source;
     }
 
     @Override

@@ -4,15 +4,12 @@ import dev.holdpoint.app.credentials.ReaderRunApi;
 import dev.holdpoint.app.credentials.RoleCredentials;
 import dev.holdpoint.app.credentials.RoleFiles;
 import dev.holdpoint.controller.ControllerWiring;
-import dev.holdpoint.git.RecentRefs;
 import dev.holdpoint.ports.Installation;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.runs.PlanLogAllowance;
 import dev.holdpoint.reconcile.runs.PlanLogRunApi;
-import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
@@ -24,12 +21,6 @@ import picocli.CommandLine.Command;
 public final class OperatorCommand extends RoleCommand {
     public OperatorCommand() {
         super(RunEndpoint.OPERATOR);
-    }
-
-    /** A lease guards every push of this role, and the other role and the apply pod look for themselves. */
-    @Override
-    Repository view(Repository source) {
-        return new RecentRefs(source, Duration.ofSeconds(1), System::nanoTime);
     }
 
     @Override

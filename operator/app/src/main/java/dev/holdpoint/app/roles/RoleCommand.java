@@ -22,7 +22,6 @@ import dev.holdpoint.kubernetes.runs.OwnJobs;
 import dev.holdpoint.kubernetes.storage.PlanShare;
 import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.ProviderCache;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.ports.ServerTime;
@@ -31,6 +30,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.SteadyClock;
 import dev.holdpoint.providercache.CacheClient;
 import dev.holdpoint.providercache.CacheServer;
+import dev.holdpoint.reconcile.BatchThreads;
 import dev.holdpoint.reconcile.ChangeReconciler;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
@@ -64,6 +64,9 @@ public abstract class RoleCommand implements Callable<Integer> {
     private static final Duration LAST_POLL = Duration.ofSeconds(2);
     private static final Duration SUPERVISE_EVERY = Duration.ofMillis(200);
 
+    /** Longer than the usual pause between two polls. */
+    private static final Duration SNAPSHOT_LIFE = Duration.ofSeconds(5);
+
     /** These pods get ten seconds to end. */
     public static final Duration GRACE = Duration.ofSeconds(8);
 
@@ -71,6 +74,8 @@ public abstract class RoleCommand implements Callable<Integer> {
     private final ApiServerTime time = new ApiServerTime(System::nanoTime);
 
     private final RoleHealth health = new RoleHealth(System::nanoTime);
+
+    private final BatchThreads batches = new BatchThreads(new RunningTasks(System::nanoTime));
 
     RoleCommand(String asker) {
         this.asker = asker;
@@ -87,16 +92,13 @@ public abstract class RoleCommand implements Callable<Integer> {
             return reconcilers.get("changes");
         }
 
-        List<RunningTasks> loops() {
+        List<RunningTasks> loops(BatchThreads batches) {
             return Stream.concat(
-                            Stream.of(watch.running()),
+                            Stream.of(watch.running(), batches.running()),
                             reconcilers.values().stream().map(ChangeReconciler::running))
                     .toList();
         }
     }
-
-    /** What this role sees of a repository. */
-    abstract Repository view(Repository source);
 
     /** What time it is at the API server that this role talks to. */
     ServerTime serverTime() {
@@ -140,7 +142,7 @@ public abstract class RoleCommand implements Callable<Integer> {
         Adapters adapters = new Adapters(
                 client,
                 Sha256.parse(installation.rosterPin()),
-                new Adapters.Git(credentials, Path.of(System.getProperty("java.io.tmpdir"), "git"), this::view),
+                new Adapters.Git(credentials, Path.of(System.getProperty("java.io.tmpdir"), "git"), SNAPSHOT_LIFE),
                 files.cipher(RoleFiles.STATES, installation.statesKey()),
                 PlanShare.of(Installation.stateStore(System.getenv())));
         try (RunApiServer handover = new RunApiServer(DESK, Instant.now());
@@ -155,6 +157,7 @@ public abstract class RoleCommand implements Callable<Integer> {
                             credentials,
                             pace.interval())
                     .with(adapted)
+                    .with(batches)
                     .with(informers.settings());
             Working working = assemble(parts, adapters, files, credentials);
             Changes changes = working.changes().changes();
@@ -178,7 +181,7 @@ public abstract class RoleCommand implements Callable<Integer> {
             Thread watch = Thread.ofPlatform().daemon().name("watch").unstarted(working.watch());
             try (ForgeTasks forges = new ForgeTasks(asker, parts, credentials, delivered);
                     NotificationTask notifications = new NotificationTask()) {
-                health.started(() -> informers.disconnected(operator.getRuntimeInfo()), working.loops());
+                health.started(() -> informers.disconnected(operator.getRuntimeInfo()), working.loops(batches));
                 LOG.info("role={} endpoint={} ready", asker, desk.address());
                 supervise(election, end, () -> {
                     LOG.info("role={} leading", asker);

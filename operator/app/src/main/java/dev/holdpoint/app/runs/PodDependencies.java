@@ -29,6 +29,7 @@ import dev.holdpoint.runner.transport.DnsHint;
 import dev.holdpoint.runner.transport.RunApiClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -110,7 +111,7 @@ public final class PodDependencies implements RunDependencies {
         return new Adapters.Git(
                 reader,
                 paths.gitObjects(),
-                source -> source,
+                Duration.ZERO,
                 spec -> RefScope.of(spec.getSpec().baseBranch, namespace, change),
                 GitRemote.Limits.USUAL);
     }

@@ -18,6 +18,7 @@ import dev.holdpoint.testing.KubeServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,7 @@ class AdaptersTest {
         return new Adapters(
                         kube.client(),
                         Sha256.of(new byte[0]),
-                        new Adapters.Git(credentials(), folder.resolve("git"), source -> source),
+                        new Adapters.Git(credentials(), folder.resolve("git"), Duration.ZERO),
                         Cipher.NONE,
                         new PlanShare(1L << 20))
                 .parts(new NoRuns())

@@ -26,6 +26,7 @@ import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.PendingSettings;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -87,7 +88,7 @@ public final class WiredRoles {
     }
 
     private RoleDependencies role(RoleCredentials credentials, String name) {
-        RoleDependencies parts = parts(new Adapters.Git(credentials, folder.resolve(name), source -> source));
+        RoleDependencies parts = parts(new Adapters.Git(credentials, folder.resolve(name), Duration.ZERO));
         return new RoleDependencies(
                 parts.client(),
                 withGit(parts.ports(), world.ports().steady()),

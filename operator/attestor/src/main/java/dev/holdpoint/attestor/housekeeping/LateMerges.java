@@ -103,7 +103,7 @@ public final class LateMerges {
         }
         Repository repository = ports.repositories().apply(spec.get());
         String baseRef = "refs/heads/" + spec.get().getSpec().baseBranch;
-        Refs refs = repository.fetch();
+        Refs refs = repository.lastFetched();
         Optional<String> base = refs.at(baseRef);
         History history = ports.ledgers().apply(spec.get()).read(refs, LedgerHeads.of(state));
         if (ports.settingsVerifier().settings(place.stack(), history::settings)

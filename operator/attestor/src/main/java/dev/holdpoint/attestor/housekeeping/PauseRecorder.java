@@ -57,15 +57,20 @@ public final class PauseRecorder implements Runnable {
     public void run() {
         tasks.run(
                 lister.list(ChangeRepository.class),
-                repository -> polled.apply(repository).ifPresent(refs -> {
-                    List<String> ids = refs.below(InterventionRequest.PAUSE_TAGS).stream()
-                            .flatMap(ref -> refs.at(ref).stream())
-                            .toList();
-                    String uid = repository.getMetadata().getUid();
-                    if (!ids.isEmpty() && !ids.equals(judged.get(uid)) && record(repository, refs)) {
-                        judged.put(uid, ids);
-                    }
-                }));
+                repository -> polled.apply(repository).ifPresent(refs -> recordNew(repository, refs)));
+    }
+
+    /** Returns whether the ledger has all valid requests among these refs now. */
+    public boolean recordNew(ChangeRepository repository, Refs refs) {
+        List<String> ids = refs.below(InterventionRequest.PAUSE_TAGS).stream()
+                .flatMap(ref -> refs.at(ref).stream())
+                .toList();
+        String uid = repository.getMetadata().getUid();
+        boolean recorded = ids.isEmpty() || ids.equals(judged.get(uid)) || record(repository, refs);
+        if (recorded) {
+            judged.put(uid, ids);
+        }
+        return recorded;
     }
 
     /** Returns false if it must be repeated, because another entry was appended first. */

@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Lister;
@@ -88,8 +89,8 @@ public final class OutputPublisher {
         if (repository.isEmpty()) {
             return Optional.empty();
         }
-        ports.repositories().apply(repository.get()).fetch();
-        History history = ports.ledgers().apply(repository.get()).read(LedgerHeads.of(state));
+        Refs refs = ports.repositories().apply(repository.get()).lastFetched();
+        History history = ports.ledgers().apply(repository.get()).read(refs, LedgerHeads.of(state));
         return ports.settingsVerifier().settings(stack.getMetadata().getName(), history::settings)
                         instanceof SettingsVerifier.Finding.InForce<SettingsInForce>(var settings)
                 ? Optional.of(settings.stack())

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Shows all changes of a {@link ChangeGroup} on their pull request: one comment, one label and one commit
  * status.
  */
-record GroupDisplay(PullRequestDisplay display) {
+record GroupDisplay(PullRequestDisplay display, ProgressThrottle throttle) {
 
     private static PullRequestSource source(ChangeContext context) {
         return context.change().getSpec().source.pullRequest;
@@ -55,7 +55,19 @@ record GroupDisplay(PullRequestDisplay display) {
     PullRequestDisplay.Shown show(
             ChangeContext context, ChangeGroup group, Forge forge, Forge.PullRequest pull, String note) {
         GroupText text = text(context, forge, group, note);
-        long comment = display.notice(forge, pull.number(), text.comment(forge.commentLimit()));
+        String wanted = text.comment(forge.commentLimit());
+        Optional<Forge.Comment> existing = forge.comment(pull.number(), Optional.empty(), text.marker());
+        boolean current =
+                existing.filter(it -> it.text().strip().equals(wanted.strip())).isPresent();
+        Optional<Forge.CommitStatus> earlier =
+                existing.filter(any -> !current).flatMap(it -> throttle.unchanged(pull.url(), text, it.text()));
+        if (earlier.isPresent()) {
+            return new PullRequestDisplay.Shown(existing.orElseThrow().id(), group.changes(), earlier.get(), true);
+        }
+        long comment = display.notice(forge, pull.number(), wanted);
+        if (!current) {
+            throttle.wrote(pull.url(), text, wanted, status(text, pull));
+        }
 
         forge.setLabel(
                 pull,
@@ -65,7 +77,7 @@ record GroupDisplay(PullRequestDisplay display) {
                                 (ChangeStatus status) -> status.phase == Phase.Refused ? null : status.plan.tier,
                                 Comparator.nullsLast(Comparator.<TierName>naturalOrder())))
                         .flatMap(PullRequestDisplay::label));
-        return new PullRequestDisplay.Shown(comment, group.changes(), status(text, pull));
+        return new PullRequestDisplay.Shown(comment, group.changes(), status(text, pull), false);
     }
 
     static Forge.CommitStatus status(GroupText text, Forge.PullRequest pull) {
@@ -108,7 +120,7 @@ record GroupDisplay(PullRequestDisplay display) {
                             context.with(it),
                             forge,
                             member,
-                            member.stack().equals(context.stack()) ? note : "",
+                            ChangeGroup.phase(it) == ChangeGroup.phase(context.change()) ? note : "",
                             planned))
                     .orElseGet(() ->
                             new GroupText.Section(member, change, "", Optional.empty(), "", "", Optional.empty())));
@@ -127,7 +139,9 @@ record GroupDisplay(PullRequestDisplay display) {
             ChangeContext context, Forge forge, GroupMember member, String note, boolean planned) {
         InfrastructureChange change = context.change();
         Optional<String> head = PullRequestDisplay.plan(change.getStatus())
-                .filter(plan -> planned || change.getStatus().phase != Phase.AwaitingApproval)
+                .filter(plan -> planned
+                        || (change.getStatus().phase != Phase.AwaitingApproval
+                                && change.getStatus().phase != Phase.Planning))
                 .filter(plan -> hasPreview(context, plan))
                 .map(plan -> plan.head);
         String folder = RoundDerivation.folder(change);

@@ -24,7 +24,12 @@ record PullRequestDependencies(
         PullRequestDisplay display,
         CommentCommands commands,
         Alarms alarms,
-        AffectedStacks stacks) {
+        AffectedStacks stacks,
+        ProgressThrottle throttle,
+        ReviewerRequests reviewers) {
+    GroupDisplay groups() {
+        return new GroupDisplay(display, throttle);
+    }
 
     NeutralCommits neutralCommits() {
         return new NeutralCommits(changes, operator, ports.clock());
@@ -47,6 +52,8 @@ record PullRequestDependencies(
                 new PullRequestDisplay(new AdviceStatus(ports, new Changes(client))),
                 new CommentCommands(writer),
                 new Alarms(client, ports.clock()),
-                new AffectedStacks(ports.settings()));
+                new AffectedStacks(ports.settings()),
+                new ProgressThrottle(ports.steady()),
+                new ReviewerRequests());
     }
 }

@@ -48,8 +48,9 @@ final class PullRequestDisplay {
      *
      * @param changes as they were read for it
      * @param status for the commit that has their edits
+     * @param throttled whether newer progress is still to be written
      */
-    record Shown(long comment, List<InfrastructureChange> changes, Forge.CommitStatus status) {}
+    record Shown(long comment, List<InfrastructureChange> changes, Forge.CommitStatus status, boolean throttled) {}
 
     /**
      * Writes the comment and the label.
@@ -60,7 +61,7 @@ final class PullRequestDisplay {
         ChangeStatus status = context.change().getStatus();
         long comment = comment(context, forge, pull.number(), note);
         forge.setLabel(pull, label(status));
-        return new Shown(comment, List.of(context.change()), statusOf(context.change(), pull));
+        return new Shown(comment, List.of(context.change()), statusOf(context.change(), pull), false);
     }
 
     static Forge.CommitStatus statusOf(InfrastructureChange change, Forge.PullRequest pull) {

@@ -123,7 +123,10 @@ public final class PullRequestMerge {
         String head = pull.headCommit();
         return switch (forge.merge(
                 pull, head, pull.title(), body, context.pullRequestCommits().rebasesLikeMerge(head))) {
-            case Forge.MergeResult.Merged merged -> Reply.DONE;
+            case Forge.MergeResult.Merged merged -> {
+                context.repository().refresh();
+                yield Reply.DONE;
+            }
             case Forge.MergeResult.HeadMoved moved -> Reply.MOVED;
             case Forge.MergeResult.NotYet(var why) -> new Reply.NotYet(why);
             case Forge.MergeResult.Refused(var why) -> new Reply.Denied(why);

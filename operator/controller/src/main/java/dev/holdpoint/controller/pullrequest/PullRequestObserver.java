@@ -19,6 +19,7 @@ import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.PlanScopes;
+import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.UntrustedRef;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Withdrawals;
@@ -32,6 +33,7 @@ import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
+import dev.holdpoint.reconcile.watch.ObservedForge;
 import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +47,7 @@ final class PullRequestObserver {
     private static final Set<String> NOT_A_REQUESTER = Set.of("requester-not-allowed", "requester-unanswered");
 
     final ChangeContext context;
-    final Forge forge;
+    final ObservedForge forge;
 
     /** The pull request that shows the change. */
     final Optional<Forge.PullRequest> pull;
@@ -64,17 +66,19 @@ final class PullRequestObserver {
     private final long number;
     private final LazyFact<Optional<InfrastructureChange>> older;
 
-    PullRequestObserver(PullRequestDependencies parts, Revisions revisions, ChangeContext context, Forge forge) {
+    PullRequestObserver(PullRequestDependencies parts, Revisions revisions, ChangeContext loaded, ObservedForge forge) {
         this.parts = parts;
         this.revisions = revisions;
-        this.context = context;
+
         this.forge = forge;
-        this.change = context.change();
+        this.change = loaded.change();
         this.source = change.getSpec().source.pullRequest;
         boolean onSource = PlanHeads.isOnSource(change);
         Optional<Long> known = onSource ? Optional.of(source.number) : Revisions.number(change);
         this.number = known.orElse(0L);
-        this.pull = known.flatMap(this::read).filter(this::keptItsNumber);
+        Optional<Forge.PullRequest> found = known.flatMap(this::read);
+        this.context = withMerge(loaded, found);
+        this.pull = found.filter(this::keptItsNumber);
         this.linkedSource = source != null && !onSource && known.isPresent() ? read(source.number) : Optional.empty();
         this.older = new LazyFact<>(() -> revisions.toContinue(change).filter(it -> !isRetried(it)));
         this.inherited = new LazyFact<>(() -> older.get()
@@ -84,6 +88,19 @@ final class PullRequestObserver {
         this.group = new LazyFact<>(() -> ChangeGroup.of(change, parts.changes()));
         this.commands = new LazyFact<>(() -> new CommentCommands.Given(
                 discussion(), CommentCommands.read(discussion()), List.of(change), List.of(context.stack())));
+    }
+
+    /** The forge can report a merge before the next poll of Git does. */
+    private static ChangeContext withMerge(ChangeContext context, Optional<Forge.PullRequest> pull) {
+        Repository repository = context.repository();
+        if (!repository.isPolled()
+                || pull.flatMap(Forge.PullRequest::mergeCommit)
+                        .filter(merge -> !repository.contains(context.baseHead(), merge))
+                        .isEmpty()) {
+            return context;
+        }
+        repository.refresh();
+        return context.refetched();
     }
 
     /** A forge that was restored from a backup gives the numbers of lost pull requests to new ones. */
@@ -98,7 +115,7 @@ final class PullRequestObserver {
 
     /** Watches first, so that no update between the two calls is lost. */
     private Optional<Forge.PullRequest> read(long which) {
-        parts.poller().watch(change, forge, which);
+        parts.poller().watch(change, forge.source(), which);
         return forge.get(which);
     }
 

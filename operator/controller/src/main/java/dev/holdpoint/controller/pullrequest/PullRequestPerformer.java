@@ -19,14 +19,17 @@ import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
+import dev.holdpoint.reconcile.watch.ObservedForge;
 import dev.holdpoint.review.text.GroupText;
 import dev.holdpoint.review.text.PullRequestNotices;
 import dev.holdpoint.review.text.PullRequestText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Performs the steps of {@link PullRequestFlow} in one reconcile. Its last step writes their results into the status at once. */
 final class PullRequestPerformer {
@@ -36,7 +39,9 @@ final class PullRequestPerformer {
     private final UnappliedChanges unapplied;
     private final ChangeContext context;
     private final InfrastructureChange change;
-    private final Forge forge;
+    private final ObservedForge forge;
+    private final PullRequestTurn turn;
+    private boolean throttled;
 
     private Optional<Forge.PullRequest> pull;
     private Optional<Shown> shown = Optional.empty();
@@ -47,7 +52,12 @@ final class PullRequestPerformer {
     private String head;
 
     PullRequestPerformer(
-            PullRequestDependencies parts, PullRequestObserver seen, IntakeQueue intake, UnappliedChanges unapplied) {
+            PullRequestDependencies parts,
+            PullRequestObserver seen,
+            IntakeQueue intake,
+            UnappliedChanges unapplied,
+            PullRequestTurn turn) {
+        this.turn = turn;
         this.parts = parts;
         this.seen = seen;
         this.intake = intake;
@@ -71,9 +81,12 @@ final class PullRequestPerformer {
             case PullRequestStep.Withdraw(var reason) ->
                 done(() -> parts.writer().recordWithdrawal(change, reason));
             case PullRequestStep.WithdrawGroup(var reason) ->
-                done(() -> ChangeGroup.of(change, parts.changes()).changes().stream()
-                        .filter(other -> Withdrawals.of(other).isEmpty())
-                        .forEach(other -> parts.writer().withdraw(other, reason)));
+                once(
+                        Reply.class,
+                        step,
+                        () -> done(() -> ChangeGroup.of(change, parts.changes()).changes().stream()
+                                .filter(other -> Withdrawals.of(other).isEmpty())
+                                .forEach(other -> parts.writer().withdraw(other, reason))));
             case PullRequestStep.RaiseAlarm(var text) ->
                 done(() -> parts.alarms().raise(change, text));
             case PullRequestStep.RejectPlan(var problem) ->
@@ -93,21 +106,38 @@ final class PullRequestPerformer {
             case RECORD_NUMBER -> result(this::recordNumber);
             case PUSH_EDITS ->
                 pushed(pushEdits().map(it -> new Pushed(Reply.DONE, it)).orElse(new Pushed(Reply.MOVED, head)));
-            case RECORD_SHOWN -> done(() -> shown.orElseThrow().changes().forEach(this::recordShown));
+            case RECORD_SHOWN ->
+                once(
+                        Reply.class,
+                        action,
+                        () -> done(() -> shown.orElseThrow().changes().forEach(this::recordShown)));
             case PUSH_PLAN_COMMIT ->
                 isOnChangeBranch()
                         ? Reply.DONE
-                        : pushed(parts.neutralCommits()
-                                .bindReviews(context, shown.orElseThrow().changes(), pull(), head));
+                        : pushed(once(
+                                Pushed.class,
+                                List.of(action, head, context.settings().countsReviews()),
+                                () -> parts.neutralCommits()
+                                        .bindReviews(
+                                                context, shown.orElseThrow().changes(), pull(), head)));
             case UPDATE_BRANCH ->
                 isOnChangeBranch()
                         ? new Reply.Denied("its branch has the review")
-                        : pushed(parts.neutralCommits().mergeBase(context, pull(), head));
+                        : pushed(once(
+                                Pushed.class,
+                                List.of(action, head),
+                                () -> parts.neutralCommits().mergeBase(context, pull(), head)));
             case SET_STATUS -> status(pull(), head, shown.orElseThrow().status());
             case SET_APPLIED ->
                 status(pull(), head, new Forge.CommitStatus(Forge.CommitStatus.State.SUCCESS, "Applied", pull().url()));
             case REQUEST_REVIEWS ->
-                ReviewerRequests.request(context, forge, pull().number(), head)
+                parts.reviewers()
+                        .request(
+                                context,
+                                forge,
+                                pull().number(),
+                                head,
+                                shown.orElseThrow().changes())
                         .map(round -> result(it -> it.reviewersRound = round))
                         .orElse(Reply.DONE);
             case ANSWER_COMMANDS -> done(() -> parts.commands().answer(seen.commands.get()));
@@ -135,7 +165,7 @@ final class PullRequestPerformer {
                         source().commit,
                         new Forge.CommitStatus(PullRequestDisplay.state(change), text().summary(), recorded().url));
             case CLOSE_SOURCE -> done(() -> forge.close(source().number));
-            case FINISH_COMMENT -> done(this::finishComment);
+            case FINISH_COMMENT -> once(Reply.class, action, () -> done(this::finishComment));
             case CLOSE -> done(() -> forge.close(pull().number()));
         };
     }
@@ -175,16 +205,31 @@ final class PullRequestPerformer {
 
     private void comment(String note) {
         Shown now = isInGroup()
-                ? new GroupDisplay(parts.display()).show(context, seen.group.get(), forge, pull(), note)
+                ? once(Shown.class, new PullRequestStep.Comment(note), () -> showGroup(note))
                 : parts.display().show(context, forge, pull(), note);
         shown = Optional.of(now);
         commented = Optional.of(parts.ports().clock().instant());
         result(it -> it.comment = now.comment());
     }
 
+    private Shown showGroup(String note) {
+        Shown now = parts.groups().show(context, seen.group.get(), forge, pull(), note);
+        throttled = now.throttled();
+        return now;
+    }
+
+    /** Whether this change must return to write its group's progress. */
+    boolean isThrottled() {
+        return throttled;
+    }
+
+    private <T> T once(Class<T> result, Object inputs, Supplier<T> step) {
+        return isInGroup() ? turn.once(result, List.of(source().sequence, inputs), step) : step.get();
+    }
+
     private void finishComment() {
         if (isInGroup()) {
-            new GroupDisplay(parts.display()).conclude(context, seen.group.get(), forge);
+            parts.groups().conclude(context, seen.group.get(), forge);
         } else {
             PullRequestDisplay.comment(context, forge, pull().number(), "");
         }
@@ -278,6 +323,9 @@ final class PullRequestPerformer {
     }
 
     private Reply pushed(Pushed pushed) {
+        if (!head.equals(pushed.head())) {
+            forge.forget(pull().number());
+        }
         head = pushed.head();
         return pushed.reply();
     }

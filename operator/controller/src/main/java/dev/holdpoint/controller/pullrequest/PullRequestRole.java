@@ -10,30 +10,33 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.pullrequest.PullRequestFlow;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot;
 import dev.holdpoint.core.flow.pullrequest.PullRequestStep;
+import dev.holdpoint.core.flow.pullrequest.PullState;
 import dev.holdpoint.core.flow.pullrequest.Replies;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.reconcile.ChangeBatches;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.StepFailures;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.watch.ForgePoller;
+import dev.holdpoint.reconcile.watch.SkipUnchanged;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
-/** Runs {@link PullRequestFlow} for each change whose pull request may need an update. */
+/** Runs {@link PullRequestFlow} for each change whose pull request may need an update. The stacks of a group share one worker. */
 public final class PullRequestRole implements Role {
-    private static final int LOCKS = 16;
 
     private static final int MAX_PROBLEM = 1000;
 
@@ -46,8 +49,9 @@ public final class PullRequestRole implements Role {
     private final StoppedNotices stopped;
     private final Revisions revisions;
     private final UnappliedChanges unapplied;
-    private final List<Lock> locks =
-            Stream.<Lock>generate(ReentrantLock::new).limit(LOCKS).toList();
+    private final SkipUnchanged unchanged;
+    private final StepFailures failures;
+    private final ChangeBatches groups;
 
     /** @param ports with the settings as the controller reads them */
     public PullRequestRole(
@@ -57,7 +61,12 @@ public final class PullRequestRole implements Role {
             ForgePoller poller,
             UnappliedChanges unapplied,
             Revisions revisions,
-            Changes changes) {
+            Changes changes,
+            Consumer<InfrastructureChange> wake) {
+        this.unchanged = new SkipUnchanged(poller, this::version);
+        this.failures = new StepFailures(this);
+        this.groups = new ChangeBatches(
+                role.batches(), wake, (label, outlines) -> Changes.listingOnce(() -> together(label, outlines)));
         this.revisions = revisions;
         this.parts = PullRequestDependencies.of(role, ports, operator, poller, changes);
         this.ports = ports;
@@ -79,7 +88,7 @@ public final class PullRequestRole implements Role {
     }
 
     /** Differs whenever the change's pull request may need an update. */
-    public String version(InfrastructureChange change) {
+    private String version(InfrastructureChange change) {
         return ShownState.version(change, parts.client().getKubernetesSerialization());
     }
 
@@ -97,6 +106,38 @@ public final class PullRequestRole implements Role {
     /** Every update of the change's status wakes it, so there is nothing to poll for here. */
     @Override
     public Duration reconcile(InfrastructureChange change) {
+        String label = change.getMetadata().getLabels().get(ChangeGroup.LABEL);
+        if (label == null || !ChangeGroup.isMember(change) || change.getStatus() == null || isConcluded(change)) {
+            return unchanged.unless(change, () -> update(change, new PullRequestTurn(poller)));
+        }
+        return groups.defers(change) || unchanged.isUnchanged(change)
+                ? RequeueIntervals.IDLE
+                : groups.submit(label, change, true);
+    }
+
+    private Map<String, Duration> together(String label, List<InfrastructureChange> outlines) {
+        Map<String, Duration> delays = new HashMap<>();
+        outlines.forEach(it -> delays.put(it.getMetadata().getUid(), RequeueIntervals.IDLE));
+        PullRequestTurn turn = new PullRequestTurn(poller);
+
+        for (InfrastructureChange change : parts.changes().labelled(ChangeGroup.NAMESPACE, ChangeGroup.LABEL, label)) {
+            delays.computeIfPresent(
+                    change.getMetadata().getUid(),
+                    (uid, idle) ->
+                            failures.isolate(change, () -> unchanged.unless(change, () -> update(change, turn))));
+        }
+        return delays;
+    }
+
+    private static boolean isConcluded(InfrastructureChange change) {
+        return Phases.stage(change.getStatus().phase).isEnd()
+                && !Optional.ofNullable(change.getStatus().pullRequest)
+                        .map(pull -> pull.state)
+                        .map(PullRequestState.Open::equals)
+                        .orElse(PlanHeads.isOnSource(change));
+    }
+
+    private Duration update(InfrastructureChange change, PullRequestTurn turn) {
         ChangeStatus status = change.getStatus();
         if (status == null || status.phase == null) {
             return RequeueIntervals.IDLE;
@@ -107,11 +148,7 @@ public final class PullRequestRole implements Role {
             return RequeueIntervals.IDLE;
         }
         boolean ended = Phases.stage(status.phase).isEnd();
-        boolean toUpdate = Optional.ofNullable(status.pullRequest)
-                .map(pull -> pull.state)
-                .map(PullRequestState.Open::equals)
-                .orElse(PlanHeads.isOnSource(change));
-        if (!namesForge(change) || (ended && !toUpdate)) {
+        if (!namesForge(change) || isConcluded(change)) {
             poller.forget(change);
             writer.resolved(change, it -> {});
             return ended ? RequeueIntervals.OVER : RequeueIntervals.IDLE;
@@ -128,28 +165,35 @@ public final class PullRequestRole implements Role {
         if (state.filter(it -> poller.resume(change, forge, it)).isPresent()) {
             return RequeueIntervals.IDLE;
         }
-        Duration again = sync(new PullRequestObserver(parts, revisions, context, forge));
+        Duration again = sync(new PullRequestObserver(parts, revisions, context, turn.observed(forge)), turn);
         state.filter(any -> again.equals(RequeueIntervals.IDLE)).ifPresent(it -> poller.settle(change, it));
         return again;
     }
 
-    /** Every change of a group shows the whole group, so they take turns, and read the group in their turn. */
-    private Duration sync(PullRequestObserver seen) {
-        Optional<Lock> turn = Optional.of(seen.context.change())
-                .filter(ChangeGroup::isMember)
-                .map(it -> locks.get(Math.floorMod(it.getSpec().source.pullRequest.number, LOCKS)));
-        turn.ifPresent(Lock::lock);
-        try {
-            PullRequestSnapshot snapshot = seen.snapshot();
-            PullRequestPerformer performer = new PullRequestPerformer(parts, seen, intake, unapplied);
-            PullRequestStep last = Replies.run(
-                    (Replies<PullRequestStep> steps) -> PullRequestFlow.decide(snapshot, steps),
-                    performer::perform,
-                    PullRequestStep.Last.class);
-            return last instanceof PullRequestStep.Wait wait ? delay(wait) : RequeueIntervals.OVER;
-        } finally {
-            turn.ifPresent(Lock::unlock);
+    private Duration sync(PullRequestObserver seen, PullRequestTurn turn) {
+        PullRequestSnapshot snapshot = seen.snapshot();
+        if (snapshot.pull().state() == PullState.MERGED
+                && !snapshot.change().phase().isEnd()
+                && hasMovedOn(seen.context.change())) {
+            return RequeueIntervals.AT_ONCE;
         }
+        PullRequestPerformer performer = new PullRequestPerformer(parts, seen, intake, unapplied, turn);
+        PullRequestStep last = Replies.run(
+                (Replies<PullRequestStep> steps) -> PullRequestFlow.decide(snapshot, steps),
+                performer::perform,
+                PullRequestStep.Last.class);
+        if (last == PullRequestStep.Wait.IDLE && performer.isThrottled()) {
+            return ProgressThrottle.STEP;
+        }
+        return last instanceof PullRequestStep.Wait wait ? delay(wait) : RequeueIntervals.OVER;
+    }
+
+    /** Holdpoint's own merge must not pass for one before the apply, because the change was read earlier than the forge. */
+    private boolean hasMovedOn(InfrastructureChange change) {
+        return parts.changes()
+                .byUid(change.getMetadata().getUid())
+                .filter(now -> ChangeGroup.phase(now) != ChangeGroup.phase(change))
+                .isPresent();
     }
 
     private static Duration delay(PullRequestStep.Wait wait) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
@@ -8,9 +9,11 @@ import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.KeptTiers;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,14 +26,16 @@ final class ReviewerRequests {
     /** GitHub's limit; a larger roster would only get noise. */
     private static final int MAX_REVIEWERS = 15;
 
-    private ReviewerRequests() {}
+    /** The requests that were sent for a group, whose stacks mostly have the same approvers. */
+    private final BoundedCache<Boolean> sent = new BoundedCache<>();
 
     /**
      * Returns the round if reviews were requested for it now.
      *
      * @param shown the commit that people review
      */
-    static Optional<Integer> request(ChangeContext context, Forge forge, long number, String shown) {
+    Optional<Integer> request(
+            ChangeContext context, Forge forge, long number, String shown, List<InfrastructureChange> group) {
         ChangeStatus status = context.change().getStatus();
         if (status.phase != Phase.AwaitingApproval || status.round.equals(status.pullRequest.reviewersRound)) {
             return Optional.empty();
@@ -63,11 +68,17 @@ final class ReviewerRequests {
                 .map(ForgeAccount::id)
                 .limit(MAX_REVIEWERS)
                 .toList();
-        if (!accounts.isEmpty()) {
-            forge.requestReviews(
-                    number,
-                    accounts,
-                    Optional.of(Instant.parse(status.plan.publishedAt)).filter(any -> kept.isEmpty()));
+        Optional<Instant> renewBefore = group.stream()
+                .map(InfrastructureChange::getStatus)
+                .filter(it -> it.plan != null && it.plan.round.equals(status.round))
+                .map(it -> Instant.parse(it.plan.publishedAt))
+                .max(Comparator.naturalOrder())
+                .filter(any -> kept.isEmpty());
+        String request = List.of(group.getFirst().getMetadata().getUid(), status.round, shown, accounts, renewBefore)
+                .toString();
+        if (!accounts.isEmpty() && (group.size() == 1 || sent.get(request).isEmpty())) {
+            forge.requestReviews(number, accounts, renewBefore);
+            sent.put(request, true);
         }
         return Optional.of(status.round);
     }

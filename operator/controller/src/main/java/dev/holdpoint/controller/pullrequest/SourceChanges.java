@@ -12,6 +12,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.pullrequest.CommentCommand;
@@ -43,10 +44,12 @@ final class SourceChanges {
             EnumSet.of(EffectName.Delete, EffectName.Replace, EffectName.Forget);
 
     private final KubernetesClient client;
+    private final Changes changes;
     private final SecureRandom random = new SecureRandom();
 
     SourceChanges(KubernetesClient client) {
         this.client = client;
+        this.changes = new Changes(client);
     }
 
     /** The newest change of a pull request. */
@@ -56,13 +59,7 @@ final class SourceChanges {
 
     /** All changes of a pull request, oldest first. */
     List<InfrastructureChange> all(ChangeContext context, long number) {
-        return client
-                .resources(InfrastructureChange.class)
-                .inNamespace(NAMESPACE)
-                .withLabel(LABEL, label(context, number))
-                .list()
-                .getItems()
-                .stream()
+        return changes.labelled(NAMESPACE, LABEL, label(context, number)).stream()
                 .filter(change -> ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest)
                 .sorted(Comparator.comparing(change -> change.getSpec().source.pullRequest.sequence))
                 .toList();

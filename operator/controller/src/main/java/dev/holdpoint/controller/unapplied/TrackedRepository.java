@@ -60,7 +60,7 @@ final class TrackedRepository {
     /** Returns whether {@link #unapplied} has changed. */
     boolean refresh() {
         Repository git = repositories.apply(repository);
-        Refs refs = git.fetch();
+        Refs refs = git.lastFetched();
         String branch = repository.getSpec().baseBranch;
         String now = refs.at("refs/heads/" + branch)
                 .orElseThrow(() -> new Stalled("the repository has no branch " + branch + "; create it"));
@@ -81,7 +81,7 @@ final class TrackedRepository {
 
     /** Leaves out stacks that were never applied. */
     private Map<String, Result> read(Repository git, Refs refs, String now) {
-        History history = ledgers.apply(repository).read(Optional.empty());
+        History history = ledgers.apply(repository).read(refs, Optional.empty());
         Map<String, AppliedCommit> lastApplied = AppliedCommit.byStack(history, history.proven(), refs);
         // After a force-push, no earlier result is valid.
         Optional<Set<String>> touched = head.filter(old -> git.contains(now, old))

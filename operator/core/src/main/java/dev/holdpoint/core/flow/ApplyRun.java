@@ -14,12 +14,28 @@ public sealed interface ApplyRun {
      * @param podUid its pod; empty while there is none
      * @param why what it waits for; empty when nobody said
      * @param until when it is given up
-     * @param denied whether the API server refuses its pod
      */
-    record Starting(String podUid, String why, Instant until, boolean denied) implements ApplyRun {
+    record Starting(String podUid, String why, Instant until, Placement placement) implements ApplyRun {
         public Starting(String podUid, String why, Instant until) {
-            this(podUid, why, until, false);
+            this(podUid, why, until, Placement.ON_NODE);
         }
+
+        /** Only a pod with a node is released, so that decisions which arrive during its wait still count. */
+        public boolean hasNode() {
+            return !podUid.isEmpty() && placement == Placement.ON_NODE;
+        }
+    }
+
+    /** Where the pod of a starting run is. A pod that waits for room is never given up. */
+    enum Placement {
+        ON_NODE,
+        NO_NODE,
+        /** The nodes or the namespace's quota are full. */
+        NO_ROOM,
+        /** The same for longer than the stack's time to start. */
+        LONG_WITHOUT_ROOM,
+        /** The API server refuses the pod. */
+        DENIED
     }
 
     /** It is still {@link Starting} after the time that the stack gives it. */

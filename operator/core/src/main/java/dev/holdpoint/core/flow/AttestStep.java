@@ -2,7 +2,7 @@ package dev.holdpoint.core.flow;
 
 /** One effect of the attestor. Every step is safe to repeat. */
 public sealed interface AttestStep {
-    /** A step that appends to the ledger, where each entry names the one before it: one at a time. */
+    /** A step that appends to the ledger, and is taken only on a new read of Git and the forge. */
     sealed interface Append extends AttestStep {}
 
     /** Start its own render Job. */

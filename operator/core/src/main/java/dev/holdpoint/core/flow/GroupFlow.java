@@ -29,6 +29,9 @@ public record GroupFlow(List<GroupMember> members) {
     /** How long a stack stays applied and unmerged at most. */
     static final Duration LONGEST_WAIT = Duration.ofHours(2);
 
+    /** A message names at most this many stacks with the same progress. */
+    public static final int MOST_NAMED = 3;
+
     private static final Set<Progress> STARTED =
             EnumSet.of(Progress.STARTING, Progress.APPLYING, Progress.APPLIED, Progress.FAILED);
 
@@ -184,11 +187,17 @@ public record GroupFlow(List<GroupMember> members) {
     }
 
     private static Hold hold(String why, List<GroupMember> others) {
+        Map<Progress, Long> counts =
+                others.stream().collect(Collectors.groupingBy(GroupMember::progress, Collectors.counting()));
         Set<Actor> actors = others.stream().map(it -> actor(it.progress())).collect(Collectors.toSet());
         return new Hold(
                 why
                         + others.stream()
-                                .map(it -> it.stack() + " (" + it.progress().words() + ")")
+                                .map(it -> (counts.get(it.progress()) > MOST_NAMED
+                                                ? "more than " + MOST_NAMED + " stacks"
+                                                : it.stack())
+                                        + " (" + it.progress().words() + ")")
+                                .distinct()
                                 .collect(Collectors.joining(", ")),
                 Stream.of(Actor.REQUESTER, Actor.APPROVERS)
                         .filter(actors::contains)

@@ -124,16 +124,29 @@ final class OrderFlow {
     }
 
     private static FlowDecision<AttestStep> starting(AttestSnapshot seen, long order, ApplyRun.Starting starting) {
-        if (!starting.podUid().isEmpty() && seen.intent().isEmpty()) {
+        if (starting.hasNode() && seen.intent().isEmpty()) {
             return intent(seen, order, starting.podUid());
         }
-        return starting.why().isEmpty()
-                ? waits("starting the apply pod", Actor.HOLDPOINT)
-                : waits(
-                                "the apply pod cannot start yet: " + starting.why() + "; given up at "
-                                        + starting.until(),
-                                Actor.PLATFORM)
-                        .with(starting.denied() ? RunObstacle.POD_DENIED : RunObstacle.POD_PENDING);
+        if (seen.withdrawn() && !starting.hasNode() && !starting.why().isEmpty()) {
+            return starting.podUid().isEmpty()
+                    ? nothingDone("withdrawn while it waited for its pod")
+                    : decision(
+                            new AttestStep.RemoveUnstartedPod(starting.podUid()),
+                            "withdrawn; its pod is removed",
+                            Actor.HOLDPOINT);
+        }
+        String queued = "approved, and queued: the apply pod waits for room in the cluster";
+        String unstarted = "the apply pod cannot start yet: " + starting.why() + "; given up at " + starting.until();
+        return switch (starting.placement()) {
+            case NO_ROOM -> waits(queued, Actor.HOLDPOINT);
+            case LONG_WITHOUT_ROOM ->
+                waits(queued + ": " + starting.why(), Actor.PLATFORM).with(RunObstacle.POD_PENDING);
+            case DENIED -> waits(unstarted, Actor.PLATFORM).with(RunObstacle.POD_DENIED);
+            case ON_NODE, NO_NODE ->
+                starting.why().isEmpty()
+                        ? waits("starting the apply pod", Actor.HOLDPOINT)
+                        : waits(unstarted, Actor.PLATFORM).with(RunObstacle.POD_PENDING);
+        };
     }
 
     /** Until its pod is gone it could start after all; where there never was one, none has a right to claim. */

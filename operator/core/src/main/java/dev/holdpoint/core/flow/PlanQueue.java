@@ -33,7 +33,12 @@ public record PlanQueue(int limit, List<QueueEntry> entries, Map<String, Instant
 
     public Schedule schedule(Instant now) {
         List<QueueEntry> line = line(now);
-        long busy = entries.stream().filter(entry -> entry.counts(now)).count();
+        // A long series of applies must not keep every other change from its review.
+        boolean starved =
+                line.stream().anyMatch(entry -> !now.isBefore(entry.since().plus(APPLY_TURN)));
+        long busy = entries.stream()
+                .filter(entry -> entry.counts(now) && !(starved && entry.state() instanceof QueueEntry.Applying))
+                .count();
         int free = Math.clamp(limit - busy, 0, line.size());
         return new Schedule(line.subList(0, free), line.subList(free, line.size()));
     }

@@ -11,7 +11,9 @@ public sealed interface QueuePosition {
         public enum Cause {
             ORDER,
             LOCK,
-            PAUSE
+            PAUSE,
+            CAPACITY,
+            CALENDAR
         }
 
         public Busy(String why) {

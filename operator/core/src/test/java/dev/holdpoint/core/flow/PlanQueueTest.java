@@ -86,7 +86,7 @@ class PlanQueueTest {
     @Test
     void a_starting_apply_takes_a_turn_and_a_long_one_returns_it() {
         add("a1", false, new QueueEntry.Applying(NOW.plus(PlanQueue.APPLY_TURN)));
-        join("b1");
+        entries.add(new QueueEntry("b1", "b", "shop", NOW, false, new QueueEntry.InLine()));
 
         assertThat(schedule(1, NOW).admitted()).isEmpty();
         assertThat(schedule(1, NOW.plus(PlanQueue.APPLY_TURN)).admitted()).hasSize(1);
@@ -136,5 +136,13 @@ class PlanQueueTest {
         ControllerSnapshot seen = Transcript.controller(facts);
 
         assertThat(QueueNeed.of(seen, Flow.decide(seen, NOW).step())).isEqualTo(need);
+    }
+
+    @Test
+    void a_series_of_applies_keeps_a_plan_waiting_for_one_turn_at_most() {
+        add("a1", false, new QueueEntry.Applying(NOW.plus(PlanQueue.APPLY_TURN)));
+        entries.add(new QueueEntry("b1", "b", "shop", NOW.minus(PlanQueue.APPLY_TURN), false, new QueueEntry.InLine()));
+
+        assertThat(schedule(1, NOW).admitted()).hasSize(1);
     }
 }

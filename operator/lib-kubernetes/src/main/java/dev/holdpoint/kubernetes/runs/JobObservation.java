@@ -8,6 +8,7 @@ import dev.holdpoint.ports.Runs;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -67,7 +68,7 @@ record JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk, Optional<Run
                 attempt(job),
                 pod.map(one -> one.getMetadata().getUid()),
                 ended(kind, own),
-                made(),
+                kind == RunKind.APPLY ? admitted() : made(),
                 Optional.ofNullable(annotations(job).get(RunLabels.SETTINGS)),
                 uncopied(),
                 unstarted(),
@@ -125,6 +126,18 @@ record JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk, Optional<Run
                 .map(condition -> condition.getType() + "=" + condition.getStatus())
                 .toList()
                 .containsAll(List.of("Ready=False", "ContainersReady=True"));
+    }
+
+    /** The wait for a quota or for a node does not count against the time to start. */
+    private Instant admitted() {
+        return pod.map(Pod::getStatus).map(PodStatus::getConditions).stream()
+                .flatMap(List::stream)
+                .filter(it -> "PodScheduled".equals(it.getType()) && "True".equals(it.getStatus()))
+                .findFirst()
+                .map(PodCondition::getLastTransitionTime)
+                .or(() -> pod.map(it -> it.getMetadata().getCreationTimestamp()))
+                .map(Instant::parse)
+                .orElseGet(this::made);
     }
 
     private Instant made() {

@@ -8,6 +8,7 @@ import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.UntrustedRef;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -102,7 +103,8 @@ final class PushedEdits {
         Stream<String> ofParent = Stream.ofNullable(pull.parent)
                 .map(parent -> parent.namespace + "/" + parent.name)
                 .flatMap(name -> Stream.of(Repository.HELD + name, "refs/heads/holdpoint/" + name));
-        return ofParent.map(ref -> repository.holding(refs, ref, pull.commit))
+        return ofParent.sorted(Comparator.comparing(ref -> refs.at(ref).isEmpty()))
+                .map(ref -> repository.holding(refs, ref, pull.commit))
                 .filter(UntrustedRef.Here.class::isInstance)
                 .findFirst()
                 .orElseGet(() -> repository.holding(refs, pull.ref, pull.commit));

@@ -75,9 +75,10 @@ public record ChangeContext(
         return ref;
     }
 
-    /** The same with the refs as they are now. */
+    /** The same with the role's newest refs. */
     public ChangeContext refetched() {
-        return new ChangeContext(change, settings, repository, repository.fetch(), ledger, history, state, modules);
+        return new ChangeContext(
+                change, settings, repository, repository.lastFetched(), ledger, history, state, modules);
     }
 
     /** The same with a later ledger. */

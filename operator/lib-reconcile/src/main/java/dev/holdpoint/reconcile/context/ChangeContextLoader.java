@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.LedgerReader;
@@ -14,12 +15,12 @@ import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.settings.SettingsVerifier;
-import java.util.EnumSet;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * Loads the {@link ChangeContext} for one reconcile. It reads the repository before anything that depends on it, and
- * caches nothing.
+ * Loads the {@link ChangeContext} for one reconcile. It uses the role's snapshot of the refs, because the next poll wakes a change
+ * whose refs have moved. It fetches if the cluster shows that the snapshot is behind.
  */
 public final class ChangeContextLoader {
     private final Ports ports;
@@ -48,23 +49,22 @@ public final class ChangeContextLoader {
 
     /** Reads all that a pass over this change needs, or says what keeps it from that. */
     public Found of(InfrastructureChange change) {
-        return load(change, EnumSet.of(Phase.Open, Phase.Planning), false);
+        return load(change, refs -> mayLackCommits(change, refs), false);
     }
 
-    /** The same for a run that asks for its inputs. The first plan run asks while the change's branch is being pushed. */
+    /** The same for a run that asks for its inputs. The first plan run asks while the change's branch is being pushed, and must not wait. */
     public Found forRun(InfrastructureChange change) {
-        return load(change, EnumSet.of(Phase.Pending, Phase.Open, Phase.Planning), false);
+        return load(change, refs -> false, false);
     }
 
     /** Only for stopping an apply while the stack's settings are not in force: with those that the ledger recorded last. */
     public Optional<ChangeContext> forStop(InfrastructureChange change) {
-        return load(change, EnumSet.noneOf(Phase.class), true) instanceof Found.Set(var context)
+        return load(change, refs -> false, true) instanceof Found.Set(var context)
                 ? Optional.of(context)
                 : Optional.empty();
     }
 
-    /** @param hurried the phases in which the last poll's refs are enough, because the next poll wakes the change if they have moved */
-    private Found load(InfrastructureChange change, EnumSet<Phase> hurried, boolean lastRecorded) {
+    private Found load(InfrastructureChange change, Predicate<Refs> behind, boolean lastRecorded) {
         String name = change.getSpec().stacks.getFirst();
         Optional<InfrastructureStack> stack = ports.settings().stack(name);
         if (stack.isEmpty()) {
@@ -80,8 +80,13 @@ public final class ChangeContextLoader {
 
         Repository repository = ports.repositories().apply(spec.get());
         LedgerReader ledger = ports.ledgers().apply(spec.get());
-        Refs refs = refs(change, repository, hurried);
-        History history = ledger.read(refs, state.flatMap(LedgerHeads::of));
+        Optional<Sha256> known = state.flatMap(LedgerHeads::of);
+        Refs last = repository.lastFetched();
+        Refs refs =
+                repository.isPolled() && (behind.test(last) || lacksEntry(ledger.read(last, Optional.empty()), state))
+                        ? repository.fetch()
+                        : last;
+        History history = ledger.read(refs, known);
         SettingsVerifier.Finding<SettingsInForce> finding = lastRecorded
                 ? SettingsVerifier.lastRecorded(name, spec.get(), history)
                 : ports.settingsVerifier().settings(name, history::settings);
@@ -106,18 +111,22 @@ public final class ChangeContextLoader {
         };
     }
 
-    private static Refs refs(InfrastructureChange change, Repository repository, EnumSet<Phase> hurried) {
-        Phase phase = change.getStatus() == null ? null : change.getStatus().phase;
-        if (hurried.contains(phase)) {
-            return repository.lastFetched();
+    private static boolean lacksEntry(History history, Optional<StackState> state) {
+        return state.map(StackState::getStatus)
+                .map(status -> status.ledger)
+                .filter(seen -> seen.number > history.number())
+                .isPresent();
+    }
+
+    private static boolean mayLackCommits(InfrastructureChange change, Refs refs) {
+        Phase phase = ChangeGroup.phase(change);
+        Optional<String> branch = refs.at("refs/heads/" + RoundDerivation.branch(change));
+        if (phase == Phase.Pending) {
+            // A new change's source may have been pushed a moment ago. The intake has fetched that of a pull request.
+            return branch.isEmpty() && change.getSpec().source.pullRequest == null;
         }
-        // A new change's source may have been pushed a moment ago. Once its own branch is there, that has been seen.
-        return Optional.of(repository)
-                .filter(any -> phase == Phase.Pending)
-                .map(Repository::lastFetched)
-                .filter(last ->
-                        last.at("refs/heads/" + RoundDerivation.branch(change)).isPresent())
-                .orElseGet(repository::fetch);
+        return (phase == Phase.AwaitingApproval || phase == Phase.Rejected)
+                && !branch.equals(Optional.ofNullable(change.getStatus().plan).map(plan -> plan.head));
     }
 
     /** A change that was planned once named a stack that was there. */

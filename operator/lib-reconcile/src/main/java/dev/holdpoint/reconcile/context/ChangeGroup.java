@@ -99,6 +99,15 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
         return changes.stream().filter(it -> phase(it) == Phase.Applied).toList();
     }
 
+    /** The changes that have an order but no lock yet, and wait for no person, in the order in which they get their pods. */
+    public List<InfrastructureChange> toStart() {
+        return changes.stream()
+                .filter(it ->
+                        phase(it) == Phase.Approved && Actor.HOLDPOINT.word().equals(it.getStatus().nextActor))
+                .sorted(Comparator.comparing(it -> Objects.toString(it.getStatus().approval.grantedAt)))
+                .toList();
+    }
+
     public List<String> unappliedStacks() {
         List<String> applied = applied().stream().map(ChangeGroup::stack).toList();
         return stacks.stream().filter(stack -> !applied.contains(stack)).toList();

@@ -116,12 +116,16 @@ public final class ApplyRuns {
     private ApplyRun starting(String pod, Runs.Observation observation, StackTimes times) {
         Instant until = observation.made().plus(times.start());
         String why = observation.unstarted().map(Runs.Unstarted::why).orElse("");
-        return clock.instant().isBefore(until)
-                ? new ApplyRun.Starting(
-                        pod,
-                        why,
-                        until,
-                        observation.unstarted().filter(Runs.Unstarted::denied).isPresent())
+        boolean inTime = clock.instant().isBefore(until);
+        if (observation.unplaced().filter(Runs.Unstarted::lacksRoom).isPresent()) {
+            return new ApplyRun.Starting(
+                    pod, why, until, inTime ? ApplyRun.Placement.NO_ROOM : ApplyRun.Placement.LONG_WITHOUT_ROOM);
+        }
+        ApplyRun.Placement placement =
+                observation.unplaced().isPresent() ? ApplyRun.Placement.NO_NODE : ApplyRun.Placement.ON_NODE;
+        boolean denied = observation.unstarted().filter(Runs.Unstarted::denied).isPresent();
+        return inTime
+                ? new ApplyRun.Starting(pod, why, until, denied ? ApplyRun.Placement.DENIED : placement)
                 : new ApplyRun.Stuck(pod, why);
     }
 

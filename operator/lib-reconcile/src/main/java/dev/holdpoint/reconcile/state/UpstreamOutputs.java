@@ -196,7 +196,7 @@ public final class UpstreamOutputs {
                 .repository(repository)
                 .orElseThrow(() ->
                         stalled(context, name, "its ChangeRepository " + repository + " does not exist", "install it"));
-        ports.repositories().apply(spec).fetch();
+
         return ports.ledgers().apply(spec).read(ports.stateStore().find(name).flatMap(LedgerHeads::of));
     }
 

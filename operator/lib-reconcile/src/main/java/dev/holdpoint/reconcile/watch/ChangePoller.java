@@ -45,7 +45,7 @@ public final class ChangePoller implements Runnable {
     private static final Pattern OWN =
             Pattern.compile("refs/(?:heads/|tags/)?holdpoint/(?!_baselines/)(?:_pr/)?([^/]+/[^/_]+).*");
 
-    /** Limits the load that requested polls cause, and outlasts the operator's cache of refs. */
+    /** Limits the load that requested polls cause. */
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
 
     private static final String POLL = "the poll of Git and its background tasks";

@@ -6,6 +6,7 @@ import dev.holdpoint.reconcile.watch.ForgeCheckpoints.Checkpoint;
 import dev.holdpoint.reconcile.watch.WatchedChanges.Watched;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Predicate;
 
 /** The state of polling one forge. {@link ForgePoller} holds this object's lock while it reads or changes the settled changes. */
@@ -22,6 +24,8 @@ final class ForgeFeed {
     /** A forge may not report every update, so at this interval one change is read again: the one unread for longest. */
     private static final Duration REREAD_INTERVAL = Duration.ofMinutes(1);
 
+    private static final Duration OBSERVATION_LIFE = Duration.ofSeconds(15);
+
     /** An unchanged checkpoint is stored again, so that it does not expire. */
     private static final Duration RENEW_EVERY = Duration.ofHours(1);
 
@@ -29,6 +33,10 @@ final class ForgeFeed {
     private static final Duration CLAIMED_WITHIN = Duration.ofHours(6);
 
     final SettledPulls settled = new SettledPulls();
+
+    /** The observations that are still in use. */
+    final Set<ObservedForge> observations = Collections.newSetFromMap(new WeakHashMap<>());
+
     volatile Optional<Instant> cursor = Optional.empty();
     volatile Optional<Instant> failingSince = Optional.empty();
 
@@ -43,6 +51,8 @@ final class ForgeFeed {
 
     private final Set<Long> missed = new HashSet<>();
     private final Instant started;
+    private Optional<ObservedForge> observed = Optional.empty();
+    private Instant observedUntil = Instant.MIN;
     private Instant nextReread = Instant.MIN;
     private Instant nextSave;
     private Instant nextRenewal = Instant.MIN;
@@ -65,8 +75,23 @@ final class ForgeFeed {
         return resuming || now.isBefore(trustedUntil);
     }
 
+    /** An observation is shared only while polls report its updates. */
+    ObservedForge observed(Forge forge, Instant now) {
+        if (observed.isEmpty() || !now.isBefore(observedUntil) || failingSince.isPresent()) {
+            observe(new ObservedForge(forge), now);
+        }
+        return observed.orElseThrow();
+    }
+
+    void observe(ObservedForge newer, Instant now) {
+        observed = Optional.of(newer);
+        observations.add(newer);
+        observedUntil = now.isBefore(trustedUntil) ? now.plus(OBSERVATION_LIFE) : Instant.MIN;
+    }
+
     /** @param watched the UIDs of the changes that are watched */
     void polled(Forge.Activity activity, Set<String> watched, Instant now) {
+        observations.forEach(it -> activity.changed().forEach(it::forget));
         cursor = Optional.of(activity.cursor());
         failingSince = Optional.empty();
         trustedUntil = now.plus(RequeueIntervals.IDLE);

@@ -110,6 +110,36 @@ public final class ForgePoller implements Runnable {
         }
     }
 
+    /** The pull requests as they were read since their last reported update. An order or a release needs {@link #observeAnew} first. */
+    public ObservedForge observed(Forge forge) {
+        ForgeFeed feed = feeds.get(forge);
+        if (feed == null) {
+            return new ObservedForge(forge);
+        }
+        synchronized (feed) {
+            return feed.observed(forge, clock.instant());
+        }
+    }
+
+    /** A new observation for one caller. Polls remove the updated pull requests from it, as from the shared one. */
+    public ObservedForge observeApart(Forge forge) {
+        ObservedForge own = new ObservedForge(forge);
+        ForgeFeed feed = feed(forge);
+        synchronized (feed) {
+            feed.observations.add(own);
+        }
+        return own;
+    }
+
+    /** From now on, {@link #observed} gives only facts whose read began after this call. */
+    public void observeAnew() {
+        feeds.forEach((forge, feed) -> {
+            synchronized (feed) {
+                feed.observe(new ObservedForge(forge), clock.instant());
+            }
+        });
+    }
+
     private ForgeFeed feed(Forge forge) {
         return feeds.computeIfAbsent(
                 forge, any -> new ForgeFeed(checkpoints.flatMap(it -> it.read(forge)), clock.instant()));

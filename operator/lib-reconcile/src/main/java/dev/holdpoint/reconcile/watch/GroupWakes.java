@@ -3,6 +3,7 @@ package dev.holdpoint.reconcile.watch;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
@@ -11,10 +12,14 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Wakes the other changes of a {@link ChangeGroup} when one of them makes progress. They get no event of their own for that. */
 public final class GroupWakes implements Role {
@@ -29,7 +34,14 @@ public final class GroupWakes implements Role {
     /** By UID, the part of the status of which the parent was told. */
     private final BoundedCache<List<Object>> toldParent = new BoundedCache<>();
 
-    public GroupWakes(Role role, Changes changes, Consumer<InfrastructureChange> wake) {
+    /** By the UID of a group's first change, the overview of which all were told. */
+    private final BoundedCache<Map<GroupMember.Progress, List<String>>> toldAll = new BoundedCache<>();
+
+    private final int starts;
+
+    /** @param starts how many applies of a group this role starts at a time */
+    public GroupWakes(Role role, Changes changes, Consumer<InfrastructureChange> wake, int starts) {
+        this.starts = starts;
         this.role = role;
         this.changes = changes;
         this.wake = wake;
@@ -44,17 +56,45 @@ public final class GroupWakes implements Role {
     public Duration reconcile(InfrastructureChange change) {
         String uid = change.getMetadata().getUid();
         if (ChangeGroup.isMember(change) && !told.get(uid).equals(Optional.of(ChangeGroup.progress(change)))) {
-            ChangeGroup.of(change, changes).changes().stream()
+            concerned(ChangeGroup.of(change, changes))
                     .filter(other -> !other.getMetadata().getUid().equals(uid))
-                    .filter(other -> ChangeGroup.phase(other) == Phase.AwaitingApproval
-                            || ChangeGroup.phase(other) == Phase.Applied
-                            || (ChangeGroup.phase(other) == Phase.Planning
-                                    && ParentChanges.of(other).isPresent()))
                     .forEach(wake);
             told.put(uid, ChangeGroup.progress(change));
         }
         wakeParent(change);
         return role.reconcile(change);
+    }
+
+    /** In a large group, most progress changes neither the decision nor the message of any other stack. */
+    private Stream<InfrastructureChange> concerned(ChangeGroup group) {
+        if (group.changes().isEmpty()) {
+            return Stream.empty();
+        }
+        Map<GroupMember.Progress, List<String>> overview = group.changes().stream()
+                .collect(Collectors.groupingBy(
+                        ChangeGroup::progress,
+                        HashMap::new,
+                        Collectors.mapping(ChangeGroup::stack, Collectors.toList())));
+        overview.replaceAll((progress, stacks) ->
+                stacks.size() > GroupFlow.MOST_NAMED + 1 && progress != GroupMember.Progress.DELAYED
+                        ? List.of()
+                        : stacks);
+        String key = group.changes().getFirst().getMetadata().getUid();
+        boolean differs = !toldAll.get(key).equals(Optional.of(overview));
+        toldAll.put(key, overview);
+        // A stack may follow the one that has just ended.
+        boolean anyEnded =
+                overview.containsKey(GroupMember.Progress.APPLIED) || overview.containsKey(GroupMember.Progress.FAILED);
+        return Stream.concat(
+                group.toStart().stream().limit(starts), group.changes().stream().filter(other -> {
+                    Phase phase = ChangeGroup.phase(other);
+                    return phase == Phase.AwaitingApproval
+                            ? differs || anyEnded
+                            : differs
+                                    && (phase == Phase.Applied
+                                            || (phase == Phase.Planning
+                                                    && ParentChanges.of(other).isPresent()));
+                }));
     }
 
     /** A split change repeats its members' messages, so every update of theirs concerns it. */

@@ -213,11 +213,11 @@ class ForgePollerTest {
     void a_reconcile_is_skipped_only_after_a_complete_one_with_no_update_since() {
         settle();
         Reader reader = new Reader();
-        Role role = new SkipUnchanged(reader, poller, it -> it.getMetadata().getResourceVersion());
+        SkipUnchanged skip = new SkipUnchanged(poller, it -> it.getMetadata().getResourceVersion());
         Supplier<Integer> ofTwo = () -> {
             reader.reconciles = 0;
-            role.reconcile(first);
-            role.reconcile(first);
+            skip.unless(first, () -> reader.reconcile(first));
+            skip.unless(first, () -> reader.reconcile(first));
             return reader.reconciles;
         };
         assertThat(ofTwo.get()).isEqualTo(1);
@@ -233,7 +233,8 @@ class ForgePollerTest {
         reader.result = () -> {
             throw new Unavailable("down");
         };
-        assertThatThrownBy(() -> role.reconcile(first)).isInstanceOf(Unavailable.class);
+        assertThatThrownBy(() -> skip.unless(first, () -> reader.reconcile(first)))
+                .isInstanceOf(Unavailable.class);
         reader.result = () -> RequeueIntervals.IDLE;
         assertThat(ofTwo.get()).as("after a failure").isEqualTo(1);
 

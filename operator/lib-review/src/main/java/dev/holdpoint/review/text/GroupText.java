@@ -3,6 +3,7 @@ package dev.holdpoint.review.text;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.CombinedStatement;
+import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.GroupMember.Progress;
 import dev.holdpoint.core.text.CommandText;
@@ -47,6 +48,11 @@ public record GroupText(String marker, int followUp, String commit, List<Section
         /** Whether its plan is put off until the stacks that it reads are applied. */
         public boolean isDeferred() {
             return member.isDeferred() && !isAdvice();
+        }
+
+        private boolean waitsFor(Actor actor) {
+            return change.filter(it -> actor.word().equals(it.getStatus().nextActor))
+                    .isPresent();
         }
 
         private boolean isAdvice() {
@@ -96,6 +102,34 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                         String.join("\n---\n\n", replies),
                         limit - HEADING,
                         "The other stacks are in Holdpoint's comment.");
+    }
+
+    /** Differs whenever a plan does, or what a person must do. The rest of the comment is progress. */
+    public String substance() {
+        return List.of(
+                        marker,
+                        commit,
+                        planning() > 0,
+                        planning() == 0 && count(Progress.UNAPPROVED) > 0,
+                        sections.stream()
+                                .map(it -> List.of(
+                                        it.member().stack(),
+                                        it.fullReview(),
+                                        it.diff(),
+                                        it.note(),
+                                        it.isStopped(),
+                                        it.waitsFor(Actor.REQUESTER) || it.waitsFor(Actor.PLATFORM)))
+                                .toList())
+                .toString();
+    }
+
+    /** Whether Holdpoint is still planning or applying a stack, so that more progress will follow. */
+    public boolean isUnderWay() {
+        return sections.stream()
+                .anyMatch(it -> it.change().isEmpty()
+                        || (it.waitsFor(Actor.HOLDPOINT)
+                                && !it.isStopped()
+                                && it.member().progress() != Progress.APPLIED));
     }
 
     /** The state in a few words of our own, for the commit status. */

@@ -7,26 +7,26 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
-import dev.holdpoint.git.RecentRefs;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LedgerAtSourceTest {
+class LedgerFromSnapshotTest {
 
     private final MemoryRemote remote = new MemoryRemote();
     private Shop shop;
     private GitLedger writer;
     private LedgerReader reader;
+    private Refs snapshot;
 
     @BeforeEach
     void readOnce(@TempDir Path folder) {
@@ -34,9 +34,9 @@ class LedgerAtSourceTest {
         writer = new GitLedger(remote.open(), shop.root(), shop.key("attestor"));
         append(shop.founding());
         Repository source = remote.open();
-        reader = new LedgerAtSource(
-                new RecentRefs(source, Duration.ofSeconds(1), () -> 0), new GitLedgerReader(source, shop.root()));
-        reader.read(Optional.empty());
+        reader = new GitLedgerReader(source, shop.root());
+        snapshot = source.fetch();
+        reader.read(snapshot, Optional.empty());
     }
 
     private Optional<Sha256> append(List<Fact> facts) {
@@ -52,7 +52,7 @@ class LedgerAtSourceTest {
     void refs_that_are_current_cost_no_fetch() {
         int before = remote.fetches;
 
-        assertThat(reader.read(Optional.empty()).number())
+        assertThat(reader.read(snapshot, Optional.empty()).number())
                 .isEqualTo(shop.founding().size());
         assertThat(remote.fetches).isEqualTo(before);
     }
@@ -61,19 +61,19 @@ class LedgerAtSourceTest {
     void a_head_that_was_pushed_a_moment_ago_is_no_alarm() {
         Optional<Sha256> head = append(List.of(shop.vote("ada", "approve", 1)));
 
-        assertThat(head).hasValue(reader.read(head).head());
+        assertThat(head).hasValue(reader.read(snapshot, head).head());
         // The cached refs are now older than what was verified.
-        assertThat(head).hasValue(reader.read(Optional.empty()).head());
+        assertThat(head).hasValue(reader.read(snapshot, Optional.empty()).head());
     }
 
     @Test
     void a_ledger_that_was_cut_is_one_and_is_never_covered_up() {
         String before = remote.refs.get(LedgerFolder.BRANCH);
         Optional<Sha256> head = append(List.of(shop.vote("ada", "approve", 1)));
-        reader.read(head);
+        reader.read(snapshot, head);
         remote.refs.put(LedgerFolder.BRANCH, before);
 
-        assertThatThrownBy(() -> reader.read(Optional.empty()))
+        assertThatThrownBy(() -> reader.read(snapshot, Optional.empty()))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("rewritten");
     }

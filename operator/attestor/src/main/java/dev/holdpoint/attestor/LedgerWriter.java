@@ -1,0 +1,224 @@
+package dev.holdpoint.attestor;
+
+import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.flow.AttestFlow;
+import dev.holdpoint.core.flow.AttestSnapshot;
+import dev.holdpoint.core.flow.AttestStep;
+import dev.holdpoint.core.flow.FlowDecision;
+import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.Concurrently;
+import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.ChangeBatches;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.MemoryBudget;
+import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RequeueIntervals;
+import dev.holdpoint.reconcile.Role;
+import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.StepFailures;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.reconcile.context.ChangeGroup;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Appends the entries of all changes that are ready in one push. A reconcile finds its step due on the role's snapshots. The writer then
+ * reads Git and the forge anew, once for the batch, and takes a step only if it is still the same. So every order and every release rests
+ * on a read that began after it became due.
+ */
+final class LedgerWriter {
+    /** After this time a batch's read is too old for further changes, and its first ones have waited long enough. */
+    private static final Duration LONGEST_BATCH = Duration.ofSeconds(10);
+
+    private final Parts parts;
+    private final Ports ports;
+    private final Reporter reporter;
+    private final StepFailures failures;
+    private final StepFailures pushFailures;
+    private final ChangeBatches batches;
+    private final Map<String, Due> due = new ConcurrentHashMap<>();
+
+    /** @param readAnew see {@link NewRead} */
+    record Parts(
+            RoleDependencies role,
+            Changes changes,
+            AttestObserver observer,
+            LedgerSteps steps,
+            Function<ChangeRepository, Ledger> ledgers,
+            Function<ChangeRepository, Repository> readAnew,
+            MemoryBudget memory,
+            Consumer<InfrastructureChange> wake) {}
+
+    /** Reports a step that is held, and returns the delay until its next attempt. */
+    @FunctionalInterface
+    interface Reporter {
+        Duration held(AttestorObservation seen, FlowDecision<AttestStep> decision, Outcome outcome);
+    }
+
+    /** @param alone whether its last batch was refused as invalid, which any of the changes may have caused */
+    private record Due(
+            AttestStep.Append step, int votes, FlowPhase phase, int round, ChangeRepository repository, boolean alone) {
+        boolean isStill(InfrastructureChange change) {
+            return Phases.stage(change.getStatus().phase) == phase
+                    && Objects.requireNonNullElse(change.getStatus().round, 1) == round;
+        }
+    }
+
+    LedgerWriter(Parts parts, Role role, Reporter reporter) {
+        this.parts = parts;
+        this.ports = parts.role().ports();
+        this.reporter = reporter;
+        this.failures = new StepFailures(role);
+        this.pushFailures = new StepFailures(role);
+        this.batches = new ChangeBatches(
+                parts.role().batches(), parts.wake(), (ledger, outlines) -> Changes.listingOnce(() -> write(outlines)));
+    }
+
+    boolean defers(InfrastructureChange change) {
+        return batches.defers(change);
+    }
+
+    Duration submit(AttestorObservation seen, AttestStep.Append step) {
+        ChangeContext context = seen.context().orElseThrow();
+        AttestSnapshot snapshot = seen.snapshot();
+        ChangeRepository repository = context.settings().repository();
+        due.put(
+                context.uid(),
+                new Due(step, snapshot.unrecorded(), snapshot.stage(), snapshot.round(), repository, false));
+        // Nobody waits for the record of a refusal, nor of an end that had no order.
+        boolean unhurried = step instanceof AttestStep.RecordRefusal
+                || (step instanceof AttestStep.RecordEnd && snapshot.order().isEmpty());
+        return batches.submit(repository.getMetadata().getName(), seen.change(), !unhurried);
+    }
+
+    private Map<String, Duration> write(List<InfrastructureChange> outlines) {
+        Due first = due.get(uid(outlines.getFirst()));
+        Supplier<Repository> refreshed = attempt(() -> parts.readAnew().apply(first.repository()));
+        Instant end = ports.steady().instant().plus(LONGEST_BATCH);
+        LedgerBatch batch = new LedgerBatch(parts.ledgers());
+        Map<String, Duration> delays = new HashMap<>();
+        List<InfrastructureChange> added = new ArrayList<>();
+        Set<String> ordering = new HashSet<>();
+        for (InfrastructureChange outline : outlines) {
+            if (!delays.isEmpty() && (first.alone() || ports.steady().instant().isAfter(end))) {
+                break;
+            }
+            Due own = due.get(uid(outline));
+            // The second change of a stack must see the first one's place in the line.
+            if (own.phase() != FlowPhase.AWAITING_APPROVAL || ordering.add(ChangeGroup.stack(outline))) {
+                Optional<InfrastructureChange> change = current(outline).filter(own::isStill);
+                delays.put(
+                        uid(outline),
+                        change.map(it -> failures.isolate(it, () -> step(it, own, refreshed.get(), batch)))
+                                .orElse(RequeueIntervals.AT_ONCE));
+                change.filter(it -> batch.stateOf(uid(it)).isPresent()).ifPresent(added::add);
+            }
+        }
+        push(batch, added, delays);
+        due.keySet().removeAll(delays.keySet());
+        return delays;
+    }
+
+    private Optional<InfrastructureChange> current(InfrastructureChange outline) {
+        return parts.changes()
+                .find(
+                        outline.getMetadata().getNamespace(),
+                        outline.getMetadata().getName())
+                .filter(it -> uid(it).equals(uid(outline)));
+    }
+
+    private Duration step(InfrastructureChange change, Due own, Repository refreshed, LedgerBatch batch) {
+        if (!(new ChangeContextLoader(ports).of(change) instanceof ChangeContextLoader.Found.Set(var context))) {
+            return own.step() instanceof AttestStep.RecordStop ? stop(change, batch) : RequeueIntervals.AT_ONCE;
+        }
+        if ((refreshed.isPolled() && !context.repository().equals(refreshed)) || !batch.fits(context)) {
+            return RequeueIntervals.AT_ONCE;
+        }
+        try {
+            return take(parts.observer().observe(batch.after(context)), own, batch);
+        } finally {
+            parts.memory().leave();
+        }
+    }
+
+    /** An apply can be stopped while its settings are not in force. */
+    private Duration stop(InfrastructureChange change, LedgerBatch batch) {
+        return new ChangeContextLoader(ports)
+                .forStop(change)
+                .filter(batch::fits)
+                .map(context -> {
+                    parts.steps().recordStop(batch.after(context), batch);
+                    return RequeueIntervals.AT_ONCE;
+                })
+                .orElse(RequeueIntervals.AGAIN);
+    }
+
+    private Duration take(AttestorObservation seen, Due own, LedgerBatch batch) {
+        FlowDecision<AttestStep> decision = AttestFlow.decide(seen.snapshot());
+        // A further approval may be newer than the read of Git, and would bring the order with it.
+        boolean same = decision.step().equals(own.step()) && seen.snapshot().unrecorded() == own.votes();
+        Outcome outcome = same ? parts.steps().perform(own.step(), seen, batch) : Outcome.DONE;
+        return outcome.equals(Outcome.DONE) ? RequeueIntervals.AT_ONCE : reporter.held(seen, decision, outcome);
+    }
+
+    /** Each stack remembers the new head, so that a ledger that was rolled back is noticed. */
+    private void push(LedgerBatch batch, List<InfrastructureChange> added, Map<String, Duration> delays) {
+        CompletableFuture<Optional<History>> pushed = CompletableFuture.supplyAsync(batch::push, Runnable::run);
+        boolean invalid = added.size() > 1
+                && pushed.isCompletedExceptionally()
+                && pushed.exceptionNow() instanceof IllegalArgumentException;
+        for (InfrastructureChange change : added) {
+            if (invalid) {
+                delays.remove(uid(change));
+                due.computeIfPresent(
+                        uid(change),
+                        (uid, it) -> new Due(it.step(), it.votes(), it.phase(), it.round(), it.repository(), true));
+            } else {
+                delays.put(uid(change), pushFailures.isolate(change, () -> {
+                    Concurrently.result(pushed)
+                            .ifPresent(history -> ports.stateStore()
+                                    .noteLedger(
+                                            batch.stateOf(uid(change)).orElseThrow(),
+                                            history.number(),
+                                            history.head()));
+                    return delays.get(uid(change));
+                }));
+            }
+        }
+    }
+
+    /** Runs it now. Its failure is thrown to each change that asks for the result. */
+    private static <T> Supplier<T> attempt(Supplier<T> shared) {
+        try {
+            T result = shared.get();
+            return () -> result;
+        } catch (RuntimeException e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
+
+    private static String uid(InfrastructureChange change) {
+        return change.getMetadata().getUid();
+    }
+}
