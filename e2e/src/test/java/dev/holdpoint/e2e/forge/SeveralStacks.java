@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
@@ -31,6 +32,7 @@ import dev.holdpoint.reconcile.QueuedBatches;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.RoleQueues;
 import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.RunRoles;
@@ -229,10 +231,7 @@ final class SeveralStacks {
                 .toList();
         schedule(applying);
         for (RunRequest run : applying) {
-            // A restarted attestor renders the plan again before it releases the pod.
-            if (runs.waiting().stream()
-                    .noneMatch(other ->
-                            other.kind() == RunKind.RENDER && other.change().uid.equals(run.change().uid))) {
+            if (!waitsForRelease(run)) {
                 play(run);
             }
         }
@@ -253,6 +252,18 @@ final class SeveralStacks {
         controller.tendPlanQueue();
         List.of(controller.reconciler(), attestor.reconciler(), controller.pullRequests())
                 .forEach(this::reconcile);
+    }
+
+    /** The roles do not work while a pod is played, so that pod would wait in vain. */
+    private boolean waitsForRelease(RunRequest run) {
+        InfrastructureChange change = world.changes().byUid(run.change().uid).orElseThrow();
+        return change.getStatus().phase == Phase.Approved
+                && Withdrawals.of(change).isEmpty()
+                && ports.ledgers()
+                        .apply(world.repository())
+                        .read(Optional.empty())
+                        .intent(run.stack(), change.getStatus().approval.order)
+                        .isEmpty();
     }
 
     /** A render pod starts beside its plan pod, which may fail and be started again. */
