@@ -287,7 +287,7 @@ spec:
                         items:
                           maxLength: 63
                           type: string
-                        maxItems: 32
+                        maxItems: 128
                         minItems: 1
                         type: array
                         x-kubernetes-list-type: atomic
@@ -655,7 +655,7 @@ spec:
                       maxLength: 63
                       type: string
                   type: object
-                maxItems: 64
+                maxItems: 256
                 type: array
                 x-kubernetes-list-type: atomic
               message:
@@ -1029,6 +1029,14 @@ spec:
                     - None
                     - Normal
                     type: string
+                  uncoveredStacks:
+                    description: Other stacks that use an edited file and are not planned with this change. Absent for an ordinary pull request.
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               previousRound:
                 description: "Why there is a new round, and how its plan differs from the one before."

@@ -289,7 +289,7 @@ spec:
                         items:
                           maxLength: 63
                           type: string
-                        maxItems: 32
+                        maxItems: 128
                         minItems: 1
                         type: array
                         x-kubernetes-list-type: atomic
@@ -657,7 +657,7 @@ spec:
                       maxLength: 63
                       type: string
                   type: object
-                maxItems: 64
+                maxItems: 256
                 type: array
                 x-kubernetes-list-type: atomic
               message:
@@ -1031,6 +1031,14 @@ spec:
                     - None
                     - Normal
                     type: string
+                  uncoveredStacks:
+                    description: Other stacks that use an edited file and are not planned with this change. Absent for an ordinary pull request.
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 1000
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               previousRound:
                 description: "Why there is a new round, and how its plan differs from the one before."

@@ -86,7 +86,7 @@ public final class ChangeStatus {
     @JsonPropertyDescription("Set by the attestor if the stack names a staging stack.")
     public StagingStatus staging;
 
-    @Size(max = 64)
+    @Size(max = 256)
     @JsonPropertyDescription(
             "Set if the edits affect several stacks. Each then has a change of its own, and this one has no plan.")
     public List<MemberStatus> members;

@@ -11,6 +11,8 @@ import java.util.List;
 /** The plan of the current round. Immutable within the round. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class PlanStatus {
+    public static final int MAX_UNCOVERED = 1000;
+
     @Min(1)
     @JsonPropertyDescription("The round that the plan belongs to.")
     public Integer round;
@@ -103,4 +105,9 @@ public final class PlanStatus {
     @Size(max = 64)
     @JsonPropertyDescription("The lifts that this plan lacks. `holdpoint guard lift --for` signs them.")
     public List<LiftStatus> lifts;
+
+    @Size(max = MAX_UNCOVERED)
+    @JsonPropertyDescription(
+            "Other stacks that use an edited file and are not planned with this change. Absent for an ordinary pull request.")
+    public List<@Size(max = 63) String> uncoveredStacks;
 }

@@ -56,7 +56,7 @@ public final class PullRequestSource {
     @JsonPropertyDescription("Id of the last command comment that was known when this change was created.")
     public Long command;
 
-    @Size(min = 1, max = 32)
+    @Size(min = 1, max = 128)
     @JsonPropertyDescription("The stacks that are planned together for this commit, each in a change with the same"
             + " number and sequence. Absent if this stack is planned alone.")
     public List<@Size(max = 63) String> stacks;

@@ -34,24 +34,54 @@ record TagSigner(ChangeRemote remote, String person, Optional<String> key, Optio
     private static final String TAGS = "refs/tags/";
 
     /**
-     * Leaves no tag in the clone unless it was pushed, because the user's next {@code git push --tags} would publish it.
+     * A tag to be signed.
      *
      * @param refs all get the same tag, which is signed under the first name
      * @param check says why the signed tag would not count
+     */
+    record Unsigned(List<String> refs, String commit, String message, Function<SignedTag, Optional<String>> check) {}
+
+    /** Publishes one tag. */
+    String publish(List<String> refs, String commit, String message, Function<SignedTag, Optional<String>> check) {
+        return publish(List.of(new Unsigned(refs, commit, message, check)));
+    }
+
+    /**
+     * Pushes all tags or none. Leaves no tag in the clone unless it was pushed, because the user's next {@code git push --tags} would publish it.
+     *
      * @return the names of the tags
      * @throws Stalled if the server refuses the tag
      * @throws Unavailable if the server cannot be reached
      */
-    String publish(List<String> refs, String commit, String message, Function<SignedTag, Optional<String>> check) {
-        List<String> names =
-                refs.stream().map(ref -> ref.substring(TAGS.length())).toList();
-        GitWork.Result signed = sign(names.getFirst(), commit, message);
+    String publish(List<Unsigned> tags) {
+        List<String> refs = new ArrayList<>();
+        try {
+            for (Unsigned tag : tags) {
+                create(tag);
+                refs.addAll(tag.refs());
+            }
+        } catch (RuntimeException e) {
+            git(List.of("tag", "-d"), names(refs));
+            throw e;
+        }
+        push(refs, names(refs));
+        return String.join(", ", names(refs));
+    }
+
+    private static List<String> names(List<String> refs) {
+        return refs.stream().map(ref -> ref.substring(TAGS.length())).toList();
+    }
+
+    private void create(Unsigned tag) {
+        List<String> refs = tag.refs();
+        List<String> names = names(refs);
+        GitWork.Result signed = sign(names.getFirst(), tag.commit(), tag.message());
         if (signed.exit() != 0) {
             throw new UserError(
                     Exit.BAD_INPUT,
                     "git could not sign: " + signed.said() + "\nName your SSH key with --key; nothing was pushed");
         }
-        Optional<String> objection = objection(refs.getFirst(), check);
+        Optional<String> objection = objection(refs.getFirst(), tag.check());
         if (objection.isPresent()) {
             remote.git().run("tag", "-d", names.getFirst());
             // Git 2.39 prints ssh-keygen's error and makes the tag all the same, without a signature.
@@ -61,8 +91,6 @@ record TagSigner(ChangeRemote remote, String person, Optional<String> key, Optio
                             + signed.said() + "\nnothing was pushed");
         }
         refs.stream().skip(1).forEach(other -> remote.git().run("update-ref", other, refs.getFirst()));
-        push(refs, names);
-        return String.join(", ", names);
     }
 
     private GitWork.Result sign(String name, String commit, String message) {

@@ -10,10 +10,12 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.review.text.PlanSummary;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -48,7 +50,7 @@ public final class VoteCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "CHANGE",
             arity = "1..*",
-            description = ChangeResolver.CHANGE + "; one signature covers several")
+            description = ChangeResolver.CHANGE + "; one command covers several")
     private List<String> changes;
 
     @Mixin
@@ -93,10 +95,11 @@ public final class VoteCommand implements Callable<Integer> {
 
     private int vote() {
         TagSigner signer = signing.signer(user);
-        List<ChangeName> names = resolve(ChangeResolver.of(signer.remote(), spec));
+        Map<ChangeName, String> heads = signer.remote().fetchAll(resolve(ChangeResolver.of(signer.remote(), spec)));
+        List<ChangeName> names = covered(heads, signer.remote());
         List<CombinedStatement.Section> rounds = new ArrayList<>();
         for (ChangeName name : names) {
-            Published preview = fetch(name, signer.remote());
+            Published preview = read(name, heads.get(name), signer.remote());
             spec.commandLine().getErr().println(preview.review());
             if (!preview.refusedBy().isEmpty()) {
                 return stop(
@@ -127,13 +130,32 @@ public final class VoteCommand implements Callable<Integer> {
             typed = prompt.addresses();
         }
         String pushed =
-                new VoteTag(rounds, decision, typed).cast(signer, user.clock().instant());
-        spec.commandLine().getOut().println(decision + " signed and pushed as tag " + pushed);
+                new VoteTag(rounds, decision, typed).cast(signer, user.clock().instant(), this::note);
+        spec.commandLine().getOut().println(decision + " signed and pushed as " + pushed);
         return Exit.DONE;
     }
 
-    private Published fetch(ChangeName name, ChangeRemote remote) {
-        String head = remote.fetch(name);
+    /** A stack of a pull request may get its plan only after the others are applied. The digest shows that it is not meant. */
+    private List<ChangeName> covered(Map<ChangeName, String> heads, ChangeRemote remote) {
+        List<ChangeName> all = List.copyOf(heads.keySet());
+        if (plan == null || changes.size() > 1 || all.size() == 1) {
+            return all;
+        }
+        List<ChangeName> planned =
+                all.stream().filter(it -> remote.hasRound(it, heads.get(it))).toList();
+        if (planned.isEmpty()) {
+            return all;
+        }
+        all.stream().filter(it -> !planned.contains(it)).forEach(it -> note(it + " has no plan, and is left out."));
+        return planned;
+    }
+
+    private void note(String line) {
+        spec.commandLine().getErr().println(line);
+        spec.commandLine().getErr().flush();
+    }
+
+    private Published read(ChangeName name, String head, ChangeRemote remote) {
         ApprovalStatement round = remote.round(name, head);
         String page = head + ":" + name.folder();
         return switch (PlanSummary.refusedBy(remote.git().bytes("show", page + "plan.json"))) {
@@ -156,8 +178,8 @@ public final class VoteCommand implements Callable<Integer> {
     private List<ChangeName> resolve(ChangeResolver resolver) {
         List<ChangeName> names =
                 changes.stream().flatMap(given -> resolver.all(given).stream()).toList();
-        if (names.size() > CombinedStatement.MAX_SECTIONS || Set.copyOf(names).size() < names.size()) {
-            throw wrong("name at most " + CombinedStatement.MAX_SECTIONS + " changes, and each of them once");
+        if (names.size() > PlanGroup.MAX_STACKS || Set.copyOf(names).size() < names.size()) {
+            throw wrong("name at most " + PlanGroup.MAX_STACKS + " changes, and each of them once");
         }
         return names;
     }

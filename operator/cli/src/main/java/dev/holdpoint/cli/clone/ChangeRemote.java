@@ -16,7 +16,11 @@ import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.RosterHistory;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Fetches change branches and the roster into the user's clone. */
 public record ChangeRemote(Clone local, String name) {
@@ -36,9 +40,27 @@ public record ChangeRemote(Clone local, String name) {
                                 + "; it has ended, has no branch yet, or has another name"));
     }
 
+    /** The same for several changes, in their order. One fetch is enough if each has a branch. */
+    public Map<ChangeName, String> fetchAll(List<ChangeName> changes) {
+        Stream<String> specs = changes.stream().map(it -> "+refs/heads/" + it.branch() + ":" + tracking(it.branch()));
+        boolean fetched = changes.size() > 1
+                && git().attempt(Stream.concat(Stream.of("fetch", "-q", name), specs)
+                                        .toArray(String[]::new))
+                                .exit()
+                        == 0;
+        Map<ChangeName, String> heads = new LinkedHashMap<>();
+        changes.forEach(it ->
+                heads.put(it, fetched ? local.commit(tracking(it.branch())).orElseThrow() : fetch(it)));
+        return heads;
+    }
+
+    private String tracking(String branch) {
+        return "refs/remotes/" + name + "/" + branch;
+    }
+
     /** The head of a branch, by its short name; empty if the remote has none. */
     public Optional<String> fetch(String branch) {
-        return fetch("refs/heads/" + branch, "refs/remotes/" + name + "/" + branch);
+        return fetch("refs/heads/" + branch, tracking(branch));
     }
 
     private Optional<String> fetch(String ref, String tracked) {
@@ -57,10 +79,16 @@ public record ChangeRemote(Clone local, String name) {
         return git().attempt("ls-remote", "-q", "--exit-code", name, ref).exit() == 0;
     }
 
+    public boolean hasRound(ChangeName change, String head) {
+        return git().attempt("cat-file", "-e", head + ":" + change.folder() + "APPROVE.txt")
+                        .exit()
+                == 0;
+    }
+
     /** The statement of the round that is published at this head. */
     public ApprovalStatement round(ChangeName change, String head) {
         String file = head + ":" + change.folder() + "APPROVE.txt";
-        if (git().attempt("cat-file", "-e", file).exit() != 0) {
+        if (!hasRound(change, head)) {
             if (git().attempt("cat-file", "-e", head + ":" + change.folder() + "REVIEW.md")
                             .exit()
                     == 0) {

@@ -4,6 +4,7 @@ import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.PullRequestName;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.text.NameList;
 import dev.holdpoint.kubernetes.Namespaces;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -127,7 +128,7 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
         }
         List<ChangeName> chosen = choice.apply(changes, refs);
         notes.accept("Pull request " + pull.number() + " is the " + (chosen.size() == 1 ? "change " : "changes ")
-                + chosen.stream().map(ChangeName::toString).collect(Collectors.joining(", ")) + ".");
+                + NameList.of(chosen.stream().map(ChangeName::toString).toList()) + ".");
         return chosen;
     }
 

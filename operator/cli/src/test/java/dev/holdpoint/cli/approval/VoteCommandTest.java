@@ -357,11 +357,7 @@ class VoteCommandTest {
     /** A second change, which differs from the first in its name. Returns the statement for both. */
     private CombinedStatement publishAnother() throws IOException {
         Path first = clone.resolve(".holdpoint/changes/agents/more-memory");
-        Path second = Files.createDirectories(first.resolveSibling("more-disk"));
-        for (String file : List.of("REVIEW.md", "APPROVE.txt", "plan.json")) {
-            Files.writeString(
-                    second.resolve(file), Files.readString(first.resolve(file)).replace("more-memory", "more-disk"));
-        }
+        Path second = copy(first, "more-disk");
         git("add", "-A");
         git("-c", "commit.gpgsign=false", "commit", "-q", "-m", "another preview");
         git("push", "-q", "origin", "HEAD:refs/heads/holdpoint/agents/more-disk");
@@ -420,5 +416,63 @@ class VoteCommandTest {
         assertThat(approveBoth("agents/more-memory", digest).exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(approveBoth("agents/more-dsik", digest).exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(pushed() + local()).isEmpty();
+    }
+
+    private static Path copy(Path page, String name) throws IOException {
+        Path copy = Files.createDirectories(page.resolveSibling(name));
+        for (String file : List.of("REVIEW.md", "APPROVE.txt", "plan.json")) {
+            Files.writeString(
+                    copy.resolve(file),
+                    Files.readString(page.resolve(file))
+                            .replace("agents/more-memory", page.getParent().getFileName() + "/" + name));
+        }
+        return copy;
+    }
+
+    @Test
+    void the_number_of_a_pull_request_signs_a_hundred_plans_and_pushes_all_tags_or_none() throws IOException {
+        Path page = Files.move(
+                        clone.resolve(".holdpoint/changes/agents"),
+                        clone.resolve(".holdpoint/changes/holdpoint-agents"))
+                .resolve("more-memory");
+        String branch = "HEAD:refs/heads/holdpoint/holdpoint-agents/";
+        List<String> push = new ArrayList<>(List.of("push", "-q", "origin", branch + "pr-7-1-later-0000abcd"));
+        List<Path> pages = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            pages.add(copy(page, "pr-7-1-team" + i + "-0000abcd"));
+            push.add(branch + pages.getLast().getFileName());
+        }
+        git("add", "-A");
+        git("-c", "commit.gpgsign=false", "commit", "-q", "-m", "previews");
+        git(push.toArray(String[]::new));
+        git("config", "user.signingkey", git.shop.keyFile("ada") + ".pub");
+        List<CombinedStatement.Section> rounds = new ArrayList<>();
+        for (Path one : pages) {
+            rounds.add(section(one, "HEAD"));
+        }
+        String[] arguments = {
+            "7",
+            "--as=ada",
+            "--repo=" + clone,
+            "--plan=" + new CombinedStatement(rounds).digest().hex()
+        };
+
+        git(
+                "config",
+                "gpg.ssh.program",
+                script("once", "mkdir \"$0.used\" && exec ssh-keygen \"$@\"\n").toString());
+        assertThat(Cli.run(new VoteCommand("approve"), arguments).output())
+                .contains("3 signatures", "nothing was pushed");
+        assertThat(pushed() + local()).isEmpty();
+
+        git("config", "--unset", "gpg.ssh.program");
+        assertThat(Cli.run(new VoteCommand("approve"), arguments).output())
+                .contains("later-0000abcd has no plan, and is left out", "pushed as tags of 100 changes");
+        assertThat(rounds)
+                .allSatisfy(round -> assertThat(new Clone(git.server)
+                                .tag(round.statement().tagPrefix() + "ada/1")
+                                .orElseThrow())
+                        .asString()
+                        .contains(round.statement().digest().hex()));
     }
 }

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  */
 public record CombinedStatement(List<Section> sections) {
 
-    /** As many as fit into a tag. */
-    public static final int MAX_SECTIONS = 32;
+    /** Leaves room in a tag for its header, the decision and the signature of the largest RSA key. */
+    private static final int TAG_ROOM = TagObject.MAX_BYTES - 4096;
 
     static final String TITLE = "holdpoint vote v2\n\n";
 
@@ -37,10 +37,10 @@ public record CombinedStatement(List<Section> sections) {
     /** One round, as it was published. */
     public record Section(ApprovalStatement statement, String previewCommit) {}
 
-    /** @throws IllegalArgumentException if there are too few or too many sections */
+    /** @throws IllegalArgumentException if there are no sections */
     public CombinedStatement {
-        if (sections.isEmpty() || sections.size() > MAX_SECTIONS) {
-            throw new IllegalArgumentException("one approval covers 1 to " + MAX_SECTIONS + " plans");
+        if (sections.isEmpty()) {
+            throw new IllegalArgumentException("one approval covers at least one plan");
         }
         sections = sections.stream()
                 .sorted(Comparator.comparing(section -> head(section.statement())))
@@ -53,6 +53,33 @@ public record CombinedStatement(List<Section> sections) {
                 .map(it -> head(it.statement()) + it.previewCommit() + "\n\n")
                 .collect(Collectors.joining("", TITLE, "Decision:\n"));
         return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** The same rounds in statements that each fit into a tag, with the addresses that an approver confirms for them. */
+    public List<CombinedStatement> perTag() {
+        List<CombinedStatement> parts = new ArrayList<>();
+        int from = 0;
+        for (int to = 1; to <= sections.size(); to++) {
+            if (to == sections.size() || !new CombinedStatement(sections.subList(from, to + 1)).fits()) {
+                parts.add(new CombinedStatement(sections.subList(from, to)));
+                from = to;
+            }
+        }
+        return parts;
+    }
+
+    private boolean fits() {
+        return DataConfirmation.fill(new String(render(), StandardCharsets.US_ASCII), "", destroys())
+                        .length()
+                <= TAG_ROOM;
+    }
+
+    /** Each address that an approver of these plans must type, once. */
+    public List<String> destroys() {
+        return sections.stream()
+                .flatMap(it -> it.statement().actions().destroys().stream())
+                .distinct()
+                .toList();
     }
 
     /** Names this set of plans to people. */

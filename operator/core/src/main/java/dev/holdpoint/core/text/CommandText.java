@@ -19,7 +19,7 @@ public final class CommandText {
 
     private CommandText() {}
 
-    /** @param changes namespace/name, or several with spaces between them */
+    /** @param changes namespace/name, several with spaces between them, or a pull request's number */
     public static String approve(String changes, String digest) {
         return "holdpoint approve " + changes + " --plan "
                 + digest.substring(0, Math.min(PLAN_DIGITS, digest.length()));

@@ -11,6 +11,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One signed tag for the plans of several stacks. */
 class CombinedStatementTest {
@@ -116,17 +118,44 @@ class CombinedStatementTest {
         assertThat(rule(new SignedTag(ofAlice.ref(), edited))).isEqualTo("vote-signature");
     }
 
-    @Test
-    void the_largest_group_fits_into_a_tag() {
-        Section[] sections = Stream.concat(
-                        Stream.of(own),
-                        IntStream.range(1, CombinedStatement.MAX_SECTIONS)
-                                .mapToObj(n -> new Section(
-                                        edited("payments/chg-7f3a", "holdpoint-agents/" + "x".repeat(55) + n),
-                                        "2".repeat(40))))
-                .toArray(Section[]::new);
-        SignedTag tag = vote("alice", text -> text, sections);
-        assertThat(rule(tag)).isEqualTo("approve");
-        assertThat(tag.raw().length).as("with room for a large RSA signature").isLessThan(TagObject.MAX_BYTES - 2500);
+    @ParameterizedTest
+    @CsvSource({"0, 4", "39, 64"})
+    void many_plans_are_divided_among_tags_with_room_for_their_addresses(int destroyed, int tags) {
+        CombinedStatement all = new CombinedStatement(Stream.concat(
+                        Stream.of(own), IntStream.range(1, 128).mapToObj(n -> destroying(n, destroyed)))
+                .toList());
+        assertThat(all.perTag())
+                .hasSize(tags)
+                .flatMap(CombinedStatement::sections)
+                .isEqualTo(all.sections());
+        for (CombinedStatement part : all.perTag()) {
+            SignedTag tag = vote(
+                    "alice",
+                    text -> DataConfirmation.fill(text, "approve", part.destroys()),
+                    part.sections().toArray(Section[]::new));
+            assertThat(tag.raw().length)
+                    .as("with room for a large RSA signature")
+                    .isLessThan(TagObject.MAX_BYTES - 3000);
+            assertThat(rule(tag).equals("approve")).isEqualTo(part.sections().contains(own));
+        }
+    }
+
+    private Section destroying(int number, int resources) {
+        ApprovalStatement it = edited("payments/chg-7f3a", "holdpoint-agents/" + "x".repeat(55) + number);
+        List<String> addresses = IntStream.range(0, resources)
+                .mapToObj(i -> "aws_s3_bucket." + "b".repeat(80) + number + "_" + i)
+                .sorted()
+                .toList();
+        return new Section(
+                new ApprovalStatement(
+                        it.subject(),
+                        it.round(),
+                        it.tier(),
+                        it.pins(),
+                        it.state(),
+                        new ApprovalStatement.Actions(0, 0, 0, resources, 0, addresses),
+                        it.expires(),
+                        0),
+                "2".repeat(40));
     }
 }

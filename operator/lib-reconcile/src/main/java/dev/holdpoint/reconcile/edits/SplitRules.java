@@ -3,8 +3,8 @@ package dev.holdpoint.reconcile.edits;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.IntentKind;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.reconcile.commits.CommitText;
@@ -77,7 +77,7 @@ public final class SplitRules {
                         "",
                         "it also edits the root modules of " + String.join(", ", others)
                                 + ", and these stacks cannot be planned together: one is deleted, may not edit a file that it uses, or there are more than "
-                                + CombinedStatement.MAX_SECTIONS + ".",
+                                + PlanGroup.MAX_STACKS + ".",
                         "Propose one stack at a time, with --stack."));
     }
 }

@@ -15,6 +15,9 @@ public final class PlanCommit {
     private static final String SHOWS = "Holdpoint-Shows";
     private static final int MAX_LINES = 100;
 
+    /** For the diffs of all stacks. The signature of a commit over 1 MiB is not verified. */
+    private static final int MAX_CHARACTERS = 200_000;
+
     private PlanCommit() {}
 
     /**
@@ -33,13 +36,7 @@ public final class PlanCommit {
             if (changes.size() > 1) {
                 plans.append(summary(change)).append("\n\n");
             }
-            diff.stream()
-                    .limit(MAX_LINES)
-                    .forEach(line -> plans.append(ChangeMessage.quoted(line)).append('\n'));
-            plans.append(
-                    diff.size() > MAX_LINES
-                            ? "> (" + (diff.size() - MAX_LINES) + " more lines)\n\n"
-                            : diff.isEmpty() ? "" : "\n");
+            plans.append(quoted(diff, MAX_CHARACTERS / changes.size()));
             trailers.append(ChangeMessage.CHANGE + ": " + ChangeMessage.place(change) + "\n")
                     .append(SHOWS + ": " + change.getMetadata().getUid() + " " + status.round + "\n")
                     .append("Holdpoint-Plan-SHA256: " + status.plan.digest + "\n");
@@ -49,6 +46,18 @@ public final class PlanCommit {
                         : "Plan for " + summary(changes.getFirst()))
                 + "\n\n" + plans + (forBot ? "[dependabot skip]\n\n" : "")
                 + trailers + ChangeMessage.BRANCH + ": " + branch + "\n";
+    }
+
+    static String quoted(List<String> diff, int room) {
+        StringBuilder text = new StringBuilder();
+        for (int shown = 0; shown < diff.size(); shown++) {
+            String line = ChangeMessage.quoted(diff.get(shown)) + "\n";
+            if (shown == MAX_LINES || text.length() + line.length() > room) {
+                return text + "> (" + (diff.size() - shown) + " more lines)\n\n";
+            }
+            text.append(line);
+        }
+        return diff.isEmpty() ? "" : text + "\n";
     }
 
     private static String summary(InfrastructureChange change) {

@@ -1,6 +1,5 @@
 package dev.holdpoint.core.flow.pullrequest;
 
-import dev.holdpoint.core.approval.CombinedStatement;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -13,6 +12,9 @@ import java.util.stream.Stream;
  * @param followUp how often a part of the pull request was merged before, leaving some of these stacks unapplied
  */
 public record PlanGroup(List<String> stacks, boolean together, int followUp) {
+    /** The size of {@code source.pullRequest.stacks}. A comment on GitHub has room for a link to each of their reviews. */
+    public static final int MAX_STACKS = 128;
+
     /**
      * A stack that could be planned.
      *
@@ -44,7 +46,7 @@ public record PlanGroup(List<String> stacks, boolean together, int followUp) {
                         .map(it -> new PlanGroup(List.of(it.name()), false, 0)));
     }
 
-    /** Empty for one stack with nothing left over, and for more stacks than one approval can cover. */
+    /** Empty for one stack with nothing left over, and for more than {@link #MAX_STACKS}. */
     public static Optional<PlanGroup> together(List<Candidate> affected, Left left, boolean observing) {
         List<String> names = Stream.concat(
                         left.stacks().stream(), affected.stream().filter(Candidate::editable))
@@ -54,7 +56,7 @@ public record PlanGroup(List<String> stacks, boolean together, int followUp) {
                 .sorted()
                 .toList();
         boolean follows = left.stacks().stream().map(Candidate::name).anyMatch(names::contains);
-        return (names.size() < 2 && !follows) || names.size() > CombinedStatement.MAX_SECTIONS
+        return (names.size() < 2 && !follows) || names.size() > MAX_STACKS
                 ? Optional.empty()
                 : Optional.of(new PlanGroup(names, true, follows ? left.followUp() : 0));
     }
