@@ -184,7 +184,10 @@ final class PlanningFlow {
                             Actor.HOLDPOINT)
                     : decision(
                             new Step.AwaitGroup(),
-                            "planned; the review follows the plans of " + String.join(", ", unplanned),
+                            "planned; the review follows the plans of "
+                                    + (unplanned.size() > GroupFlow.MOST_NAMED
+                                            ? "the other stacks"
+                                            : String.join(", ", unplanned)),
                             Actor.HOLDPOINT);
         }
         return switch (seen.judgement()) {

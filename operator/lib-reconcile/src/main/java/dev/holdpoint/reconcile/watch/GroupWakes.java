@@ -3,8 +3,10 @@ package dev.holdpoint.reconcile.watch;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.GroupMember;
+import dev.holdpoint.core.text.NameList;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Role;
@@ -23,6 +25,9 @@ import java.util.stream.Stream;
 
 /** Wakes the other changes of a {@link ChangeGroup} when one of them makes progress. They get no event of their own for that. */
 public final class GroupWakes implements Role {
+
+    private static final Map<Phase, Phase> BRIEF =
+            Map.of(Phase.Open, Phase.Pending, Phase.Approved, Phase.AwaitingApproval);
 
     private final Role role;
     private final Changes changes;
@@ -97,16 +102,26 @@ public final class GroupWakes implements Role {
                 }));
     }
 
-    /** A split change repeats its members' messages, so every update of theirs concerns it. */
+    /**
+     * The part of a member's status for which its split change is woken. That change repeats only messages for people. Each wake
+     * lists all members, so in a large group the brief phases before a plan and before an apply count as one.
+     */
+    static List<Object> forParent(InfrastructureChange member) {
+        ChangeStatus status = Objects.requireNonNullElseGet(member.getStatus(), ChangeStatus::new);
+        boolean forPeople = Stream.of(Actor.PLATFORM, Actor.REQUESTER, Actor.APPROVERS)
+                .anyMatch(it -> it.word().equals(status.nextActor));
+        Phase phase = ChangeGroup.phase(member);
+        return Arrays.asList(
+                ChangeGroup.stacksOf(member).size() > NameList.FEW ? BRIEF.getOrDefault(phase, phase) : phase,
+                forPeople ? status.message : null,
+                forPeople ? status.nextActor : null,
+                status.outcome == null ? null : status.outcome.merged,
+                status.pullRequest == null ? null : status.pullRequest.state);
+    }
+
     private void wakeParent(InfrastructureChange member) {
         ParentChanges.of(member).ifPresent(parent -> {
-            ChangeStatus status = Objects.requireNonNullElseGet(member.getStatus(), ChangeStatus::new);
-            List<Object> now = Arrays.asList(
-                    status.phase,
-                    status.message,
-                    status.nextActor,
-                    status.outcome == null ? null : status.outcome.merged,
-                    status.pullRequest == null ? null : status.pullRequest.state);
+            List<Object> now = forParent(member);
             if (!toldParent.get(member.getMetadata().getUid()).equals(Optional.of(now))) {
                 changes.find(parent.namespace, parent.name).ifPresent(wake);
                 toldParent.put(member.getMetadata().getUid(), now);
