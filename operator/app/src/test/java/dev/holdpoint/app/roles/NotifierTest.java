@@ -227,6 +227,17 @@ class NotifierTest {
     }
 
     @Test
+    void a_pending_merge_is_reported_once_for_each_actor() {
+        create("applied", Phase.Applied, "holdpoint");
+        for (String actor : List.of("approvers", "holdpoint", "approvers", "requester", "platform")) {
+            edit("applied", status -> status.nextActor = actor);
+            shop.run(10, 600);
+        }
+
+        assertThat(webhook.events()).containsExactly("merge-needed", "merge-needed", "administrator-needed");
+    }
+
+    @Test
     void nothing_is_sent_when_nobody_must_act() {
         create("refused", Phase.Refused, "requester");
         create("applied", Phase.Applied, "nobody");

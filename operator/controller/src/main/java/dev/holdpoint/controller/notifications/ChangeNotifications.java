@@ -53,6 +53,7 @@ final class ChangeNotifications {
         return status != null
                 && (waitsFor(status.nextActor, Actor.APPROVERS)
                         || waitsFor(status.nextActor, Actor.PLATFORM)
+                        || awaitsMerge(status)
                         || status.obstacle == ObstacleName.PodPending
                         || isRecentFailure(status, now));
     }
@@ -80,6 +81,12 @@ final class ChangeNotifications {
 
     private static boolean waitsFor(String nextActor, Actor actor) {
         return actor.word().equals(nextActor);
+    }
+
+    /** An applied change waits for these people only until it is merged. */
+    private static boolean awaitsMerge(ChangeStatus status) {
+        return status.phase == Phase.Applied
+                && (waitsFor(status.nextActor, Actor.REQUESTER) || waitsFor(status.nextActor, Actor.APPROVERS));
     }
 
     private static boolean isRecentFailure(ChangeStatus status, Instant now) {
@@ -119,7 +126,9 @@ final class ChangeNotifications {
                 add(Reason.ADMINISTRATOR, "administrator/" + round + "-" + ChangeGroup.phase(change), message);
             }
         }
-        if (waitsFor(ownActor, Actor.APPROVERS)) {
+        if (awaitsMerge(status)) {
+            add(Reason.MERGE, "merge/" + ownActor, message);
+        } else if (waitsFor(ownActor, Actor.APPROVERS)) {
             forApprovers(round);
         }
         if (isRecentFailure(status, now) && status.approval != null) {

@@ -10,6 +10,7 @@ public record Notification(Reason reason, List<Item> items) {
         APPROVAL("approval-needed", "Approval needed"),
         NEW_ROUND("new-round", "Planned again, approval needed"),
         PERMISSION("permission-needed", "An approver must allow the plan"),
+        MERGE("merge-needed", "Applied, but not merged: a pull request needs a person"),
         ALARM("alarm", "Alarm: an administrator must investigate"),
         ADMINISTRATOR("administrator-needed", "An administrator must act"),
         APPLY_FAILED("apply-failed", "Apply failed"),
