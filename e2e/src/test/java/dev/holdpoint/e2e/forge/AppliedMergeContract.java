@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.BranchRequirement;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSource;
+import dev.holdpoint.api.CommitsSpec;
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.e2e.forge.HostedRepository.Protection;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How an applied change reaches the base branch on every forge. The operator may push there, and must not use that right. */
+/** How an applied change reaches the base branch on every forge. An operator that may push there must not use that right. */
 abstract class AppliedMergeContract extends OnTriggeredStack {
     private static final ApplyOutcome APPLIED = new ApplyOutcome.Applied(0, 0);
 
@@ -137,6 +139,49 @@ abstract class AppliedMergeContract extends OnTriggeredStack {
 
         hosted.check(head, "ci/test", State.SUCCESS);
         assertMergedByForgeOnto(base);
+    }
+
+    @Test
+    void an_extra_pull_request_brings_only_the_applied_edits_whatever_people_do_to_it() throws IOException {
+        install(settings -> {
+            ForgeShop.asTeam(settings);
+            if (settings instanceof ChangeRepository repository) {
+                repository.getSpec().commits = new CommitsSpec();
+                repository.getSpec().commits.messagePrefix = "INFRA-1";
+            }
+        });
+        hosted.protect(new Protection(List.of(), 1, false, false, false));
+        long number = open("dora");
+        String branch = ExtraPullRequest.branchOf(nextChange());
+        publish();
+        approveAs("carl");
+        runApplyPod(APPLIED);
+        cloneAs("dora").checkout(BRANCH).commit(FILE, "locals { more = 2 }\n").push(BRANCH);
+        haveWaited();
+        awaitReviewRequest(number + 1);
+
+        String edited = cloneAs("dora")
+                .checkout(branch)
+                .commit(FILE, "locals { more = 3 }\n")
+                .push(branch);
+        settleUntil("the removal of the edit", () -> !git("rev-parse", branch).equals(edited));
+        assertThat(hosted.status(edited)).isEmpty();
+
+        hosted.closePullRequest("dora", number + 1);
+        awaitReviewRequest(number + 2);
+        hosted.review("carl", number + 2, HostedRepository.ReviewAction.APPROVE);
+        settleUntil("the merge", () -> hosted.page(number + 2).state() == PullRequestState.Merged);
+
+        assertThat(git("show", "main:" + FILE)).isEqualTo("locals { more = 1 }");
+        assertThat(git("log", "-1", "--format=%s", "main")).startsWith("INFRA-1 Applied edits: More memory");
+        assertThat(shop.page().state()).isEqualTo(PullRequestState.Open);
+    }
+
+    private void awaitReviewRequest(long extra) {
+        settleUntil(
+                "the extra pull request",
+                () -> hosted.pullRequests().contains(extra)
+                        && hosted.page(extra).reviewers().contains(hosted.id("carl")));
     }
 
     @Test

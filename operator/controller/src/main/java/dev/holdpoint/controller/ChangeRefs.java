@@ -1,5 +1,6 @@
 package dev.holdpoint.controller;
 
+import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
 import dev.holdpoint.controller.pullrequest.PullRequestBranch;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.flow.Actor;
@@ -41,7 +42,11 @@ final class ChangeRefs {
     /** The refs, apart from tags, that are deleted once the change has ended. */
     static List<String> branches(ChangeContext context, SshSigner operator) {
         return Stream.concat(
-                        Stream.of(context.branchRef(), context.heldRef(), KeptPermissions.ref(context)),
+                        Stream.of(
+                                context.branchRef(),
+                                context.heldRef(),
+                                KeptPermissions.ref(context),
+                                "refs/heads/" + ExtraPullRequest.branchOf(context.change())),
                         PullRequestBranch.leftOver(context, operator).stream())
                 .filter(ref -> context.refs().at(ref).isPresent())
                 .toList();

@@ -31,10 +31,7 @@ public record CommitStyle(Optional<String> operatorEmail, Optional<String> attes
     /** A requester whose address is replaced becomes a co-author, because that address bars its owners from approving. */
     public CommitDraft applyTo(CommitDraft draft) {
         Ident author = styled(draft.author());
-        String message = prefix.map(it -> it + " ")
-                        .filter(it -> !draft.message().startsWith(it))
-                        .orElse("")
-                + draft.message();
+        String message = prefixed(draft.message());
         if (!author.equals(draft.author()) && draft.author().email().endsWith(Requester.DOMAIN)) {
             message = message.stripTrailing() + "\nCo-authored-by: " + author.name() + " <"
                     + draft.author().email() + ">\n";
@@ -48,6 +45,11 @@ public record CommitStyle(Optional<String> operatorEmail, Optional<String> attes
                 draft.when(),
                 message,
                 draft.signer());
+    }
+
+    /** The message with the prefix, unless it starts with that already. */
+    public String prefixed(String message) {
+        return prefix.map(it -> it + " ").filter(it -> !message.startsWith(it)).orElse("") + message;
     }
 
     private Ident styled(Ident ident) {

@@ -3,6 +3,7 @@ package dev.holdpoint.controller.housekeeping;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.Standing;
@@ -61,8 +62,8 @@ public final class StaleRefCollector {
     private static final int AT_ONCE = 200;
 
     private static final String CHANGE = "([a-z0-9-]+/[a-z0-9.-]+)";
-    private static final Pattern BRANCH =
-            Pattern.compile("refs/(?:heads/)?holdpoint/(?:_pr/|_allowed/)?" + CHANGE + "(?:_[0-9a-f]+)?");
+    private static final Pattern BRANCH = Pattern.compile("refs/(?:heads/)?holdpoint/(?:_pr/|_allowed/)?" + CHANGE
+            + "(?:_[0-9a-f]+|" + ExtraPullRequest.SUFFIX + ")?");
     private static final Pattern VOTE = Pattern.compile("refs/tags/holdpoint/" + CHANGE + "/(?:r[1-9][0-9]*|stop)/.+");
 
     private final KubernetesClient client;

@@ -36,6 +36,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads what {@link MergeFlow} decides on, and changes nothing. The performer works on the same objects. */
@@ -48,15 +50,24 @@ final class MergeObserver {
     /** The merge commit of the applied change commits, on the head of the base branch. */
     final CommitDraft merge;
 
-    final Optional<String> head;
+    final LazyFact<ExtraPullRequest> extra;
 
+    private final Optional<String> head;
+    private final Predicate<Forge.PullRequest> refused;
     private final PullRequestDependencies parts;
     private final LazyFact<Optional<Forge.PullRequest>> pull;
 
-    MergeObserver(PullRequestDependencies parts, ChangeContext context, CommitDraft merge) {
+    /** @param refused whether the forge has refused to merge a pull request at its head */
+    MergeObserver(
+            PullRequestDependencies parts,
+            ChangeContext context,
+            CommitDraft merge,
+            Predicate<Forge.PullRequest> refused) {
         this.parts = parts;
         this.context = context;
         this.merge = merge;
+        this.refused = refused;
+        this.extra = new LazyFact<>(() -> new ExtraPullRequest(context, forge(), parts.changes(), merge));
         this.head = head(context);
         this.pull = new LazyFact<>(() -> Revisions.number(context.change()).flatMap(forge()::get));
     }
@@ -78,19 +89,31 @@ final class MergeObserver {
                 OnBase.needsNoMerge(context, commit),
                 new LazyFact<>(() -> PullRequestObserver.state(context, pull.get())),
                 new LazyFact<>(() -> head.map(this::content).orElseGet(this::withoutHead)),
-                new MergeSnapshot.Rules(
-                        new LazyFact<>(() -> context.settings().repository().getSpec().forge.type == ForgeType.Gitea
-                                && !context.repository().contains(head.orElseThrow(), context.baseHead())),
-                        new LazyFact<>(() -> MergeRules.isOutdated(context, forge(), pull())),
-                        new LazyFact<>(this::isReviewed),
-                        new LazyFact<>(this::unmet)),
-                "git fetch origin " + RoundDerivation.branch(context.change()) + " && git merge " + commit
-                        + " && git push");
+                rules(this::pull),
+                new LazyFact<>(() -> extra.get()
+                        .missing()
+                        .orElseGet(() ->
+                                new MergeSnapshot.Extra.Open(extra.get().pull().url(), rules(extra.get()::pull)))),
+                new MergeSnapshot.Commands(
+                        "git fetch origin " + RoundDerivation.branch(context.change()) + " && git merge " + commit
+                                + " && git push",
+                        "git pull && git merge " + context.baseHead() + " && git push"));
+    }
+
+    private MergeSnapshot.Rules rules(Supplier<Forge.PullRequest> of) {
+        LazyFact<List<UnmetRule>> unmet = new LazyFact<>(() -> MergeRules.unmet(context, forge(), of.get()));
+        return new MergeSnapshot.Rules(
+                new LazyFact<>(() -> context.settings().repository().getSpec().forge.type == ForgeType.Gitea
+                        && !context.repository().contains(of.get().headCommit(), context.baseHead())),
+                new LazyFact<>(() -> MergeRules.isOutdated(context, forge(), of.get())),
+                new LazyFact<>(() -> isReviewed(of.get())),
+                new LazyFact<>(() -> refused.test(of.get())
+                        && unmet.get().stream().anyMatch(rule -> rule.kind() != UnmetRule.Kind.UNKNOWN)),
+                new LazyFact<>(() -> hold(unmet.get())));
     }
 
     /** A forge counts the approval of somebody who pushed edits to another author's pull request. */
-    private boolean isReviewed() {
-        Forge.PullRequest now = pull();
+    private boolean isReviewed(Forge.PullRequest now) {
         PullRequestCommits commits = context.pullRequestCommits();
         return forge().hasRequiredReviews(
                         now,
@@ -106,19 +129,23 @@ final class MergeObserver {
         return Boolean.TRUE.equals(forge.mergeOtherEdits) ? Method.WHOLE_PULL_REQUEST : Method.PULL_REQUEST;
     }
 
-    private Optional<Hold> unmet() {
-        List<UnmetRule> rules = MergeRules.unmet(context, forge(), pull());
-        boolean passing = rules.stream()
-                .map(UnmetRule::kind)
-                .allMatch(Set.of(
-                        UnmetRule.Kind.CHECK_PENDING,
-                        UnmetRule.Kind.CHECK_MISSING,
-                        UnmetRule.Kind.OUTDATED,
-                        UnmetRule.Kind.UNKNOWN)::contains);
+    private static Actor actor(UnmetRule rule) {
+        return switch (rule.kind()) {
+            case CHECK_PENDING, CHECK_MISSING, OUTDATED, UNKNOWN -> Actor.HOLDPOINT;
+            case REVIEWS -> Actor.APPROVERS;
+            case CHECK_FAILED, CHANGES_REQUESTED, DRAFT, MERGE_REFUSED, SETTINGS -> Actor.PLATFORM;
+        };
+    }
+
+    private static Optional<Hold> hold(List<UnmetRule> rules) {
+        Actor next = Stream.of(Actor.PLATFORM, Actor.APPROVERS)
+                .filter(it -> rules.stream().anyMatch(rule -> actor(rule) == it))
+                .findFirst()
+                .orElse(Actor.HOLDPOINT);
         return rules.stream()
                 .map(UnmetRule::text)
                 .reduce((one, other) -> one + "; " + other)
-                .map(text -> new Hold(Excerpt.marked(text, MAX_RULES), passing ? Actor.HOLDPOINT : Actor.PLATFORM));
+                .map(text -> new Hold(Excerpt.marked(text, MAX_RULES), next));
     }
 
     /** A head that is too large has other edits. One that is missing may come back. */

@@ -6,9 +6,11 @@ import dev.holdpoint.core.flow.pullrequest.MergeStep;
 import dev.holdpoint.core.flow.pullrequest.Replies;
 import dev.holdpoint.core.flow.pullrequest.Reply;
 import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forge.CommitStatus;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
@@ -18,11 +20,18 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Runs {@link MergeFlow} for an applied change, and performs its steps. */
 public final class PullRequestMerge {
     private final PullRequestDependencies parts;
+
+    /** By pull request, the head that the forge last refused. A restart costs one more attempt. */
+    private final BoundedCache<String> refused = new BoundedCache<>();
+
+    /** By pull request, the head for which reviews were requested. */
+    private final BoundedCache<String> requested = new BoundedCache<>();
 
     PullRequestMerge(PullRequestDependencies parts) {
         this.parts = parts;
@@ -30,12 +39,12 @@ public final class PullRequestMerge {
 
     /** @param merge the merge commit of the applied change commits, on the head of the base branch */
     public Outcome merge(ChangeContext context, CommitDraft merge) {
-        MergeObserver seen = new MergeObserver(parts, context, merge);
+        MergeObserver seen = new MergeObserver(parts, context, merge, pull -> hasHead(refused, pull));
         Clock clock = parts.ports().clock();
         MergeSnapshot snapshot = seen.snapshot(clock.instant());
         return switch (Replies.run(
                 steps -> MergeFlow.decide(snapshot, steps),
-                (MergeStep step) -> perform(step, seen),
+                (MergeStep step) -> perform(step, seen, seen::pull),
                 MergeStep.Last.class)) {
             case MergeStep.Done done -> Outcome.DONE;
             case MergeStep.Wait(var hold, var delay) ->
@@ -43,7 +52,11 @@ public final class PullRequestMerge {
         };
     }
 
-    private Reply perform(MergeStep step, MergeObserver seen) {
+    private static boolean hasHead(BoundedCache<String> heads, Forge.PullRequest pull) {
+        return heads.get(pull.url()).equals(Optional.of(pull.headCommit()));
+    }
+
+    private Reply perform(MergeStep step, MergeObserver seen, Supplier<Forge.PullRequest> target) {
         ChangeContext context = seen.context;
         return switch (step) {
             case MergeStep.Action action ->
@@ -51,9 +64,12 @@ public final class PullRequestMerge {
                     case KEEP_COMMITS -> keep(context, seen.merge);
                     case UPDATE_BRANCH ->
                         parts.neutralCommits()
-                                .mergeBase(context, seen.pull(), seen.head.orElseThrow())
+                                .mergeBase(context, target.get(), target.get().headCommit())
                                 .reply();
-                    case MERGE -> askForge(context, seen.forge(), seen.pull(), body(context, seen.pull(), seen.merge));
+                    case MERGE -> attempt(seen, target.get());
+                    case PUSH_EXTRA -> seen.extra.get().push();
+                    case OPEN_EXTRA -> seen.extra.get().open();
+                    case REQUEST_REVIEWS -> requestReviews(seen.extra.get());
                     case PUSH ->
                         Pushes.move(
                                 context,
@@ -63,7 +79,7 @@ public final class PullRequestMerge {
                                         .write(withHeads(context.repository(), seen.merge, seen.completeHeads())));
                 };
             case MergeStep.SetGreen(var description) -> {
-                Forge.PullRequest pull = seen.pull();
+                Forge.PullRequest pull = target.get();
                 parts.display()
                         .status(
                                 context,
@@ -73,8 +89,25 @@ public final class PullRequestMerge {
                                 new CommitStatus(CommitStatus.State.SUCCESS, description, pull.url()));
                 yield Reply.DONE;
             }
+            case MergeStep.OnExtra(var inner) -> perform(inner, seen, seen.extra.get()::pull);
             case MergeStep.Last last -> Reply.DONE;
         };
+    }
+
+    private Reply attempt(MergeObserver seen, Forge.PullRequest pull) {
+        Reply reply = askForge(seen.context, seen.forge(), pull, body(seen.context, pull, seen.merge));
+        if (reply instanceof Reply.Denied) {
+            refused.put(pull.url(), pull.headCommit());
+        }
+        return reply;
+    }
+
+    private Reply requestReviews(ExtraPullRequest extra) {
+        if (!hasHead(requested, extra.pull())) {
+            extra.requestReviews();
+            requested.put(extra.pull().url(), extra.pull().headCommit());
+        }
+        return Reply.DONE;
     }
 
     /** A forge shows a pull request as merged once the base branch contains its head. The tree stays as it is. */
@@ -121,8 +154,9 @@ public final class PullRequestMerge {
 
     static Reply askForge(ChangeContext context, Forge forge, Forge.PullRequest pull, String body) {
         String head = pull.headCommit();
+        String title = CommitStyle.of(context.settings().repository().getSpec()).prefixed(pull.title());
         return switch (forge.merge(
-                pull, head, pull.title(), body, context.pullRequestCommits().rebasesLikeMerge(head))) {
+                pull, head, title, body, context.pullRequestCommits().rebasesLikeMerge(head))) {
             case Forge.MergeResult.Merged merged -> {
                 context.repository().refresh();
                 yield Reply.DONE;
@@ -135,9 +169,12 @@ public final class PullRequestMerge {
 
     /** The forge credits a squash to the account that opened the pull request, which may be the operator's. */
     private static String body(ChangeContext context, Forge.PullRequest pull, CommitDraft merge) {
-        CommitDraft.Ident author =
-                CommitText.author(context.repository().commit(context.change().getStatus().branch.changeCommit));
+        byte[] edits = context.repository().commit(context.change().getStatus().branch.changeCommit);
+        CommitDraft.Ident author = CommitText.author(edits);
         return merge.message().split("\n\n", 2)[1].stripTrailing()
-                + (pull.own() ? "\nCo-authored-by: " + author.name() + " <" + author.email() + ">" : "");
+                + (pull.own()
+                        ? "\nCo-authored-by: " + author.name() + " <" + author.email() + ">"
+                                + ExtraPullRequest.coAuthors(edits)
+                        : "");
     }
 }

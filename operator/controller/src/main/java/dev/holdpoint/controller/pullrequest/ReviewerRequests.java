@@ -60,14 +60,8 @@ final class ReviewerRequests {
                         && !review.submitted().isBefore(Instant.parse(status.plan.publishedAt)))
                 .map(ForgeReview::account)
                 .collect(Collectors.toSet());
-        List<Long> accounts = eligible(context).stream()
-                .filter(person -> !kept.contains(person.name()))
-                .map(Person::forgeAccounts)
-                .flatMap(Set::stream)
-                .filter(account -> account.forge().equals(forge.address()) && !done.contains(account))
-                .map(ForgeAccount::id)
-                .limit(MAX_REVIEWERS)
-                .toList();
+        List<Long> accounts =
+                accounts(eligible(context).stream().filter(person -> !kept.contains(person.name())), forge, done);
         Optional<Instant> renewBefore = group.stream()
                 .map(InfrastructureChange::getStatus)
                 .filter(it -> it.plan != null && it.plan.round.equals(status.round))
@@ -81,6 +75,16 @@ final class ReviewerRequests {
             sent.put(request, true);
         }
         return Optional.of(status.round);
+    }
+
+    /** The people's accounts on this forge that have not reviewed yet. */
+    static List<Long> accounts(Stream<Person> people, Forge forge, Set<ForgeAccount> done) {
+        return people.map(Person::forgeAccounts)
+                .flatMap(Set::stream)
+                .filter(account -> account.forge().equals(forge.address()) && !done.contains(account))
+                .map(ForgeAccount::id)
+                .limit(MAX_REVIEWERS)
+                .toList();
     }
 
     private static Tier tier(ChangeStatus status) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
@@ -93,6 +94,13 @@ class StaleRefCollectorTest {
         task.remove();
         assertThat(world.git.atServer("for-each-ref")).as("at once again").contains(BRANCH, VOTE);
         assertThat(look()).isEmpty();
+    }
+
+    @Test
+    void the_branch_of_an_extra_pull_request_is_deleted_too() {
+        world.git.atServer("update-ref", "refs/heads/" + ExtraPullRequest.branchOf(change), BRANCH);
+
+        assertThat(looks()).isEmpty();
     }
 
     @Test

@@ -120,6 +120,12 @@ record PullRequestFacts(Map<String, String> facts) {
     }
 
     MergeSnapshot merge() {
+        MergeSnapshot.Rules rules = new MergeSnapshot.Rules(
+                lazy("behind"),
+                lazy("outdated"),
+                lazy("reviewed"),
+                lazy("refused"),
+                new LazyFact<>(() -> text("unmet").map(why -> new Hold(why, value("actor", Actor.HOLDPOINT)))));
         return new MergeSnapshot(
                 value("method", MergeSnapshot.Method.PULL_REQUEST),
                 Duration.ofSeconds(Long.parseLong(text("waited").orElse("0"))),
@@ -128,12 +134,11 @@ record PullRequestFacts(Map<String, String> facts) {
                 new LazyFact<>(() -> is("pushed")
                         ? new Content.Unapplied()
                         : is("mixed") ? new Content.Mixed(!is("unplanned"), text("person")) : new Content.Applied()),
-                new MergeSnapshot.Rules(
-                        lazy("behind"),
-                        lazy("outdated"),
-                        lazy("reviewed"),
-                        new LazyFact<>(() -> text("unmet").map(why -> new Hold(why, value("actor", Actor.HOLDPOINT))))),
-                "git merge c1");
+                rules,
+                new LazyFact<>(() -> text("url")
+                        .<MergeSnapshot.Extra>map(url -> new MergeSnapshot.Extra.Open(url, rules))
+                        .orElseGet(() -> value("extra", MergeSnapshot.Extra.Missing.NO_BRANCH))),
+                new MergeSnapshot.Commands("git merge c1", "git merge b1"));
     }
 
     /** The facts {@code denied}, {@code moved} and {@code later} name the step that gets this reply. */

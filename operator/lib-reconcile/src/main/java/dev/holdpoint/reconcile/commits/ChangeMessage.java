@@ -29,7 +29,7 @@ public final class ChangeMessage {
     private ChangeMessage() {}
 
     static String of(InfrastructureChange change) {
-        return "Change " + place(change) + ": " + claim(CredentialFormats.masked(change.getSpec().title), TITLE)
+        return "Change " + place(change) + ": " + title(change)
                 + "\n\nClaimed by the requester:\n\n> "
                 + claim(CredentialFormats.masked(change.getSpec().title), WORDS) + "\n>\n"
                 + CredentialFormats.masked(change.getSpec().reasoning)
@@ -52,11 +52,16 @@ public final class ChangeMessage {
 
     static String merge(InfrastructureChange change, Map<String, String> trailers) {
         return "Merge " + change.getSpec().stacks.getFirst() + ": "
-                + claim(CredentialFormats.masked(change.getSpec().title), TITLE) + "\n\n"
+                + title(change) + "\n\n"
                 + identity(change)
                 + trailers.entrySet().stream()
                         .map(trailer -> "\n" + trailer.getKey() + ": " + printable(trailer.getValue(), WORDS))
                         .collect(Collectors.joining());
+    }
+
+    /** The change's title as it may appear in a subject. */
+    public static String title(InfrastructureChange change) {
+        return claim(CredentialFormats.masked(change.getSpec().title), TITLE);
     }
 
     /** The change's namespace and name. */

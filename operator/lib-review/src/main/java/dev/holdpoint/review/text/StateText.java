@@ -160,7 +160,9 @@ record StateText(ChangeStatus status) {
     }
 
     private boolean needsPerson() {
-        return "platform".equals(status.nextActor) || "requester".equals(status.nextActor);
+        return "platform".equals(status.nextActor)
+                || "requester".equals(status.nextActor)
+                || (status.phase == Phase.Applied && "approvers".equals(status.nextActor));
     }
 
     /** A distant position is shown as a range, because a forge limits how often comments are edited. */
@@ -217,7 +219,7 @@ record StateText(ChangeStatus status) {
 
     private String notMerged() {
         return "\n> [!WARNING]\n> **The change is applied, but its edits are not on the base branch yet. The "
-                + ("platform".equals(status.nextActor) ? "platform team" : "requester") + " must act:**\n"
+                + ("platform".equals(status.nextActor) ? "platform team" : status.nextActor) + " must act:**\n"
                 + quotedMessage();
     }
 

@@ -3,6 +3,7 @@ package dev.holdpoint.core.flow.pullrequest;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Content;
+import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Extra;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Method;
 import dev.holdpoint.core.flow.pullrequest.MergeStep.Action;
 import java.time.Duration;
@@ -10,7 +11,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Decides how applied edits reach the base branch. Where the forge merges, edits are pushed only if no open pull request can bring them. */
+/**
+ * Decides how applied edits reach the base branch. Where the forge merges, edits are pushed only if no open pull request can bring them,
+ * and get an extra pull request if that push is denied.
+ */
 public final class MergeFlow {
     /** A forge can refuse a merge in the moment after our status has turned green. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
@@ -20,21 +24,26 @@ public final class MergeFlow {
 
     private static final Duration SHORTEST_DELAY = Duration.ofMillis(300);
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
+    private static final Duration OPENING_DELAY = Duration.ofSeconds(2);
     private static final MergeStep DONE = new MergeStep.Done();
 
     private final MergeSnapshot seen;
     private final Replies<MergeStep> steps;
 
-    private MergeFlow(MergeSnapshot seen, Replies<MergeStep> steps) {
+    /** Empty while the steps are for the change's own pull request. */
+    private final Optional<Extra.Open> extra;
+
+    private MergeFlow(MergeSnapshot seen, Replies<MergeStep> steps, Optional<Extra.Open> extra) {
         this.seen = seen;
         this.steps = steps;
+        this.extra = extra;
     }
 
     /** Decides the one next step. */
     public static MergeStep decide(MergeSnapshot seen, Replies<MergeStep> steps) {
-        MergeFlow flow = new MergeFlow(seen, steps);
+        MergeFlow flow = new MergeFlow(seen, steps, Optional.empty());
         if (seen.method() == Method.PUSH) {
-            return flow.push(why -> flow.mayNotPush(why, ""));
+            return flow.push(flow::mayNotPush);
         }
         return steps.ask(Action.KEEP_COMMITS, reply -> {
             if (reply instanceof Reply.Denied(var why)) {
@@ -48,17 +57,14 @@ public final class MergeFlow {
     private MergeStep byPullRequest() {
         return switch (seen.state().get()) {
             case OPEN -> whileOpen();
-            case CLOSED, RETARGETED ->
-                push(why -> mayNotPush(why, "reopen the pull request against the base branch, "));
-            case ABSENT, MERGED -> push(why -> mayNotPush(why, ""));
+            case CLOSED, RETARGETED, ABSENT, MERGED -> alone();
         };
     }
 
     private MergeStep whileOpen() {
         return switch (seen.content().get()) {
             case Content.Applied applied -> upToDate(this::askForge);
-            case Content.Unapplied unapplied ->
-                push(why -> mayNotPush(why, "leave only the applied edits in the pull request, "));
+            case Content.Unapplied unapplied -> alone();
             case Content.Mixed mixed
             when seen.method() == Method.PULL_REQUEST ->
                 push(why -> mixed.planned() ? upToDate(() -> askPerson("")) : askPerson(""));
@@ -73,39 +79,84 @@ public final class MergeFlow {
         };
     }
 
+    private MergeStep alone() {
+        return switch (seen.extra().get()) {
+            case Extra.Missing.NO_BRANCH -> push(why -> pushExtra());
+            case Extra.Missing.OTHER_EDITS -> pushExtra();
+            case Extra.Missing.NOT_OPEN -> steps.take(Action.OPEN_EXTRA).end(opening());
+            case Extra.Open open -> {
+                MergeFlow flow = new MergeFlow(seen, steps, Optional.of(open));
+                yield flow.upToDate(flow::askForge);
+            }
+        };
+    }
+
+    private MergeStep pushExtra() {
+        return steps.ask(
+                Action.PUSH_EXTRA, reply -> reply instanceof Reply.Denied(var why) ? mayNotPush(why) : opening());
+    }
+
+    private static MergeStep opening() {
+        return new MergeStep.Wait(
+                new Hold("applied; opening an extra pull request with the applied edits alone", Actor.HOLDPOINT),
+                OPENING_DELAY);
+    }
+
+    private MergeSnapshot.Rules rules() {
+        return extra.map(Extra.Open::rules).orElseGet(seen::rules);
+    }
+
+    private MergeStep onPull(MergeStep step) {
+        return extra.isPresent() ? new MergeStep.OnExtra(step) : step;
+    }
+
+    private String pull() {
+        return extra.map(it -> "the extra pull request " + it.url() + " with the applied edits")
+                .orElse("the pull request");
+    }
+
     private MergeStep upToDate(Supplier<MergeStep> next) {
-        return seen.rules().outdated().get() ? update() : next.get();
+        return rules().outdated().get() ? update() : next.get();
     }
 
     private MergeStep update() {
         return steps.ask(
-                Action.UPDATE_BRANCH,
+                onPull(Action.UPDATE_BRANCH),
                 reply -> reply instanceof Reply.Denied(var why)
                         ? blocked(
                                 Actor.PLATFORM,
-                                "the branch is behind the base branch, and " + why
-                                        + ". Select Update branch on the pull request")
+                                pull() + " is behind the base branch, and " + why + ". Run `"
+                                        + seen.commands().update() + "` on its branch; do not rebase it")
                         : waiting("its branch is being brought up to date"));
     }
 
     private MergeStep askForge() {
-        return steps.take(new MergeStep.SetGreen("Applied")).end(steps.ask(Action.MERGE, reply -> switch (reply) {
-            case Reply.Done done -> DONE;
-            case Reply.Moved moved -> waiting("its head has moved");
-            case Reply.NotYet(var why) -> waiting(why);
-            case Reply.Denied(var why) -> seen.waited().compareTo(SETTLING) < 0 ? waiting(why) : refused(why);
-        }));
+        boolean settled = seen.waited().compareTo(SETTLING) >= 0;
+        return steps.take(onPull(new MergeStep.SetGreen("Applied")))
+                .then(() -> settled && rules().stillRefused().get()
+                        ? held(rules().unmet().get().orElseThrow())
+                        : steps.ask(onPull(Action.MERGE), reply -> switch (reply) {
+                            case Reply.Done done -> DONE;
+                            case Reply.Moved moved -> waiting("its head has moved");
+                            case Reply.NotYet(var why) -> waiting(why);
+                            case Reply.Denied(var why) -> settled ? refused(why) : waiting(why);
+                        }));
     }
 
+    /** Gitea hides the rule on outdated branches from a writer's token. */
     private MergeStep refused(String why) {
-        Optional<Hold> unmet = seen.rules().unmet().get();
-        if (unmet.isEmpty()) {
-            // Gitea hides the rule on outdated branches from a writer's token.
-            return seen.rules().behind().get() ? update() : notMerged(Actor.PLATFORM, why);
+        return rules().unmet()
+                .get()
+                .map(this::held)
+                .orElseGet(() -> rules().behind().get() ? update() : notMerged(Actor.PLATFORM, why));
+    }
+
+    private MergeStep held(Hold unmet) {
+        if (unmet.next() == Actor.APPROVERS) {
+            return steps.takeIf(extra.isPresent(), onPull(Action.REQUEST_REVIEWS))
+                    .end(blocked(Actor.APPROVERS, "approve " + pull() + " on the forge, because " + unmet.because()));
         }
-        return unmet.get().next() == Actor.HOLDPOINT
-                ? waiting(unmet.get().because())
-                : notMerged(unmet.get().next(), unmet.get().because());
+        return unmet.next() == Actor.HOLDPOINT ? waiting(unmet.because()) : notMerged(unmet.next(), unmet.because());
     }
 
     private MergeStep askPerson(String because) {
@@ -120,11 +171,11 @@ public final class MergeFlow {
         return steps.ask(Action.PUSH, reply -> reply instanceof Reply.Denied(var why) ? denied.apply(why) : DONE);
     }
 
-    private MergeStep mayNotPush(String why, String easier) {
+    private MergeStep mayNotPush(String why) {
         return blocked(
                 Actor.PLATFORM,
-                why + "; " + easier + "give its account that right, or have an administrator run `" + seen.command()
-                        + "` on the base branch");
+                why + "; give its account that right, or have an administrator run `"
+                        + seen.commands().merge() + "` on the base branch");
     }
 
     private MergeStep waiting(String why) {
@@ -132,14 +183,14 @@ public final class MergeFlow {
             return notMerged(Actor.PLATFORM, why);
         }
         return new MergeStep.Wait(
-                new Hold("applied; waiting for the forge to merge the pull request: " + why, Actor.HOLDPOINT),
+                new Hold("applied; waiting for the forge to merge " + pull() + ": " + why, Actor.HOLDPOINT),
                 Duration.ofMillis(
                         Math.clamp(seen.waited().toMillis() / 8, SHORTEST_DELAY.toMillis(), LONGEST_DELAY.toMillis())));
     }
 
-    private static MergeStep notMerged(Actor actor, String why) {
+    private MergeStep notMerged(Actor actor, String why) {
         return blocked(
-                actor, "the forge does not merge the pull request: " + why + ". Correct that, or merge it by hand");
+                actor, "the forge does not merge " + pull() + ": " + why + ". Correct that, or merge it by hand");
     }
 
     private static MergeStep blocked(Actor actor, String why) {

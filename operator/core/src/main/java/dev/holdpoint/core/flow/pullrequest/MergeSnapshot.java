@@ -10,7 +10,6 @@ import java.util.Optional;
  *
  * @param waited the time since the apply
  * @param unchanged whether the change has a pull request of its own and edits no file
- * @param command the Git commands with which an administrator merges the edits
  */
 public record MergeSnapshot(
         Method method,
@@ -19,7 +18,30 @@ public record MergeSnapshot(
         LazyFact<PullState> state,
         LazyFact<Content> content,
         Rules rules,
-        String command) {
+        LazyFact<Extra> extra,
+        Commands commands) {
+    /**
+     * The Git commands that a person runs where the operator may not push.
+     *
+     * @param merge merges the edits into the base branch
+     * @param update merges the base branch into a pull request's branch
+     */
+    public record Commands(String merge, String update) {}
+
+    /** The extra pull request, which has the applied edits alone. */
+    public sealed interface Extra {
+        /** Why there is none to merge. */
+        enum Missing implements Extra {
+            NO_BRANCH,
+            /** Somebody pushed to its branch, or more stacks were applied since. */
+            OTHER_EDITS,
+            NOT_OPEN
+        }
+
+        /** Its head has exactly the applied edits. */
+        record Open(String url, Rules rules) implements Extra {}
+    }
+
     /** How the signed repository wants applied edits merged. */
     public enum Method {
         PUSH,
@@ -52,11 +74,13 @@ public record MergeSnapshot(
      * @param behind whether the head lacks commits of the base branch, on a forge that may hide a rule against that
      * @param outdated whether it lacks such commits, and a rule is known to forbid that
      * @param reviewed whether a review is required, and the head has it from people who did not push edits
+     * @param stillRefused whether the forge has refused this head, and a rule is known to be unmet
      * @param unmet the unmet rules, and who must act on them
      */
     public record Rules(
             LazyFact<Boolean> behind,
             LazyFact<Boolean> outdated,
             LazyFact<Boolean> reviewed,
+            LazyFact<Boolean> stillRefused,
             LazyFact<Optional<Hold>> unmet) {}
 }

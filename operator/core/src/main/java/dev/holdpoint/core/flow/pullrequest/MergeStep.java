@@ -14,11 +14,19 @@ public sealed interface MergeStep {
         /** Ask the forge to merge the head. */
         MERGE,
         /** Push a merge of the applied edits alone to the base branch. */
-        PUSH
+        PUSH,
+        /** Replace the extra pull request's branch with one commit that has the applied edits alone. */
+        PUSH_EXTRA,
+        OPEN_EXTRA,
+        /** Ask the plan's approvers for the reviews that the base branch requires. */
+        REQUEST_REVIEWS
     }
 
     /** Turn the head's status green. */
     record SetGreen(String description) implements MergeStep {}
+
+    /** Take a step on the extra pull request instead of the change's own. */
+    record OnExtra(MergeStep step) implements MergeStep {}
 
     /** The last step of a reconcile. */
     sealed interface Last extends MergeStep {}

@@ -58,6 +58,11 @@ final class Change {
     boolean awaitsUpdate;
     Instant appliedAt;
     boolean mergedByOperator;
+    MemoryForge.Commit refusedHead;
+
+    /** The extra pull request. Its activity counts as that of the change's own. */
+    MemoryForge.Pull extra;
+
     boolean endRecorded;
     boolean cleaned;
     MemoryForge.Pull pull;

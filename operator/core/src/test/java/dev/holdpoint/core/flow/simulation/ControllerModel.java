@@ -138,17 +138,34 @@ record ControllerModel(World world, Change change) {
                 false,
                 fact(change.pull.state),
                 fact(content(head)),
-                new MergeSnapshot.Rules(
-                        fact(head.base() < version),
-                        fact(forge.isKnownOutdated(head)),
-                        fact(head.source() % 2 == 0),
-                        fact(forge.unmetCheck(head))),
-                "git merge");
+                rules(head),
+                fact(extra()),
+                new MergeSnapshot.Commands("git merge", "git merge"));
         MergeStep last = Replies.run(
                 steps -> world.flows.merge.apply(seen, steps),
-                (MergeStep step) -> world.step(change, step, () -> performMerge(step, seen, head, version)),
+                (MergeStep step) ->
+                        world.step(change, step, () -> performMerge(step, seen, change.pull, head, version)),
                 MergeStep.Last.class);
         return last instanceof MergeStep.Wait wait ? Optional.of(wait.hold()) : Optional.empty();
+    }
+
+    private MergeSnapshot.Rules rules(Commit head) {
+        MemoryForge forge = world.forge;
+        return new MergeSnapshot.Rules(
+                fact(head.base() < forge.version),
+                fact(forge.isKnownOutdated(head)),
+                fact(head.source() % 2 == 0),
+                fact(head.equals(change.refusedHead) && forge.unmetCheck(head).isPresent()),
+                fact(forge.unmetCheck(head)));
+    }
+
+    private MergeSnapshot.Extra extra() {
+        if (change.extra == null) {
+            return MergeSnapshot.Extra.Missing.NO_BRANCH;
+        }
+        return change.extra.isOpen()
+                ? new MergeSnapshot.Extra.Open("extra", rules(change.extra.head))
+                : MergeSnapshot.Extra.Missing.NOT_OPEN;
     }
 
     private Content content(Commit head) {
@@ -161,8 +178,11 @@ record ControllerModel(World world, Change change) {
                 : new Content.Unapplied();
     }
 
-    private Reply performMerge(MergeStep step, MergeSnapshot seen, Commit head, int version) {
+    private Reply performMerge(MergeStep step, MergeSnapshot seen, MemoryForge.Pull pull, Commit head, int version) {
         MemoryForge forge = world.forge;
+        if (step instanceof MergeStep.OnExtra(var inner)) {
+            return performMerge(inner, seen, change.extra, change.extra.head, version);
+        }
         if (step instanceof MergeStep.SetGreen) {
             forge.statuses.put(head, IntakeStep.Status.SUCCESS);
         }
@@ -170,11 +190,23 @@ record ControllerModel(World world, Change change) {
             return Reply.DONE;
         }
         return switch (action) {
-            case KEEP_COMMITS -> Reply.DONE;
-            case UPDATE_BRANCH -> forge.pushNeutral(change.pull, head, version, List.of());
+            case KEEP_COMMITS, REQUEST_REVIEWS -> Reply.DONE;
+            case PUSH_EXTRA -> {
+                change.extra = new MemoryForge.Pull();
+                change.extra.number = pull.number;
+                change.extra.state = PullState.ABSENT;
+                forge.push(change.extra, change.edits);
+                yield Reply.DONE;
+            }
+            case OPEN_EXTRA -> {
+                forge.set(change.extra, PullState.OPEN);
+                yield Reply.DONE;
+            }
+            case UPDATE_BRANCH -> forge.pushNeutral(pull, head, version, List.of());
             case MERGE -> {
-                Reply reply = forge.merge(change.pull, head);
-                change.mergedByOperator = reply instanceof Reply.Done;
+                Reply reply = forge.merge(pull, head);
+                change.mergedByOperator = pull.equals(change.pull) && reply instanceof Reply.Done;
+                change.refusedHead = reply instanceof Reply.Denied ? head : null;
                 yield reply;
             }
             case PUSH -> push(seen, head, version);

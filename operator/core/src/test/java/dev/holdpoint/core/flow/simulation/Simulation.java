@@ -86,6 +86,9 @@ final class Simulation {
                 work.add(new AttestorModel(world, change)::reconcile);
                 work.add(new AttestorModel(world, change)::runPods);
                 work.add(new PullRequestModel(world, change)::reconcile);
+                if (change.extra != null) {
+                    work.add(() -> people.runForge(change.extra));
+                }
                 if (withPeople && change.phase == FlowPhase.APPLIED) {
                     work.add(() -> people.followAdvice(change));
                 }

@@ -66,7 +66,8 @@ class SimulationTest {
                         seen.state(),
                         World.fact(new MergeSnapshot.Content.Applied()),
                         seen.rules(),
-                        ""),
+                        seen.extra(),
+                        seen.commands()),
                 steps);
 
         assertFound("merged edits without a full apply");
