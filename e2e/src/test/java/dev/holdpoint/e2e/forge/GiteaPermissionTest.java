@@ -120,7 +120,8 @@ final class GiteaPermissionTest extends OnTriggeredStack {
     @Test
     void the_attestor_reads_the_comment_that_allows_a_provider_and_records_it() throws IOException {
         long number = openWithNewProvider(1);
-        String command = "/holdpoint allow " + shop.status().permission.commit;
+        // The first commit stands for that of another stack.
+        String command = "/holdpoint allow " + "a".repeat(40) + " " + shop.status().permission.commit;
         hosted.comment("dora", number, command);
         long comment = hosted.comment("carl", number, command);
         assertThat(replyTo(number, comment)).contains("will be planned");

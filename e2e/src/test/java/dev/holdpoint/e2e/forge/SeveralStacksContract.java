@@ -41,6 +41,7 @@ abstract class SeveralStacksContract extends OnSeveralStacks {
                         "**Waiting for approval** · 3 stacks",
                         "## Stacks `app`, `dns`",
                         "## Stack `network`",
+                        "holdpoint approve " + number + " --plan ",
                         "holdpoint approve holdpoint-agents/pr-")
                 .doesNotContain("does not cover");
 

@@ -10,10 +10,12 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.SecretValue;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.follow.ChangeReport;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.review.text.PullRequestText;
 import dev.holdpoint.runner.ApplyGate.Opening;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -222,6 +225,9 @@ class SharedPathsTest {
         assertThat(world.git.atServer(
                         "show", "holdpoint/agents/more-memory:.holdpoint/changes/agents/more-memory/REVIEW.md"))
                 .contains("Stack other also uses `shop/more.tf`");
+        assertThat(ChangeReport.of(shop.change()).advice()).startsWith("Not planned for other, ");
+        assertThat(new PullRequestText(shop.change()).comment("", Optional.empty(), "", "", 9000))
+                .contains("> Not planned for `other`, ");
 
         sign("other", stack -> stack.path = "elsewhere");
         sign("third", stack -> stack.path = "shop");

@@ -16,12 +16,12 @@ import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.branch.KeptPermissions;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Verifies the permission for a change's new providers in Git or on the forge, and records it in the ledger. */
@@ -101,13 +101,11 @@ record ProviderHold(Forges forges, Clock clock) implements ApplyHold {
             return Optional.empty();
         }
         Forge forge = forges.of(context.settings().repository());
-        Pattern command =
-                Pattern.compile("(?i:/" + Forge.STATUS_NAME + "\\h+allow)\\h+" + allowance.commit() + "(?![^\\s\\h])");
         return pullRequests(context.change())
                 .flatMap(number -> forge.comments(number).stream())
-                .filter(comment -> !comment.edited()
-                        && command.matcher(comment.text().replace("\uFEFF", "").strip())
-                                .lookingAt())
+                .flatMap(comment -> CommentCommand.of(comment).stream())
+                .filter(comment -> comment.request() instanceof CommentCommand.Allow(var commits)
+                        && commits.contains(allowance.commit()))
                 .map(comment -> new ProviderPermission.ByComment(
                         new ForgeAccount(forge.address(), comment.author()), comment.id()))
                 .flatMap(proof -> allowance

@@ -5,6 +5,7 @@ import dev.holdpoint.api.Counts;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.RefreshMode;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Origin;
@@ -67,6 +68,10 @@ final class PlanReport {
         plan.required = preview.derived().asked().required();
         plan.signedTags = preview.derived().asked().signedTags();
         plan.barred = barred(seen);
+        // A round's plan is immutable, also if a release without this field reported it.
+        plan.uncoveredStacks = status.plan != null && status.plan.round.equals(plan.round)
+                ? status.plan.uncoveredStacks
+                : uncovered(seen, sources);
         plan.confirm = template.actions().destroys().isEmpty()
                 ? null
                 : template.actions().destroys();
@@ -100,6 +105,21 @@ final class PlanReport {
         }
         return DiffBlocks.ofReview(preview.derived().review(), preview.derived().attachments())
                 .within(ChangeStatus.LONGEST_DIFF);
+    }
+
+    /** An ordinary pull request's other stacks may still be planned after this one. */
+    private static List<String> uncovered(ControllerObservation seen, RoundSources sources) {
+        PullRequestSource pull = sources.change().getSpec().source.pullRequest;
+        List<String> stacks = pull != null && pull.parent == null
+                ? List.of()
+                : seen.branch()
+                        .standing()
+                        .orElseThrow()
+                        .shared()
+                        .uncovered(seen.context().orElseThrow(), sources.plan());
+        return stacks.isEmpty()
+                ? null
+                : stacks.stream().limit(PlanStatus.MAX_UNCOVERED).toList();
     }
 
     private static Boolean draft(ControllerObservation seen) {

@@ -12,6 +12,7 @@ import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.CloudFormationNotice;
 import dev.holdpoint.review.text.ObstacleText;
 import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -133,6 +134,7 @@ public record ChangeReport(
                 feedback,
                 written.size() > feedback.size() ? written.size() - feedback.size() : null,
                 Stream.of(
+                                UncoveredStacks.of(List.of(change)).sentence().map(it -> it + "."),
                                 CloudFormationNotice.of(status),
                                 ChangeFeedback.advice(change)
                                         .or(() -> ObstacleText.of(change).map(it -> it.advice() + " " + it.command())))

@@ -9,6 +9,7 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param review the pull request's URL, or without a forge the branch
  * @param approverCommand with which a person approves or allows the change
  * @param readyCommand with which the requester hands a planned draft to reviewers
+ * @param warning names the stacks that use an edited file and are not planned
  */
 record ProposalResult(
         String format,
@@ -42,7 +44,8 @@ record ProposalResult(
         List<FindingStatus> findings,
         String approverCommand,
         String diff,
-        String readyCommand) {
+        String readyCommand,
+        String warning) {
 
     static ProposalResult of(InfrastructureChange change, List<String> leftOut, Optional<String> diff) {
         ChangeSpec spec = change.getSpec();
@@ -66,7 +69,8 @@ record ProposalResult(
                 Objects.requireNonNullElse(status.findings, List.of()),
                 ChangeState.approverCommand(change),
                 diff.orElse(null),
-                ChangeState.readyCommand(change));
+                ChangeState.readyCommand(change),
+                UncoveredStacks.of(List.of(change)).sentence().orElse(null));
     }
 
     /** The lines that follow the wait. */
@@ -77,6 +81,7 @@ record ProposalResult(
                         : "Plan: " + summary
                                 + (tier == null ? "" : ", tier " + tier.name().toLowerCase(Locale.ROOT)),
                 ChangeState.statusLine(phase, message),
+                warning == null ? "" : "Warning: " + warning,
                 review == null ? "" : "Review: " + review,
                 readyCommand == null ? "" : "If the plan is right, run: " + readyCommand);
         return Stream.of(

@@ -19,10 +19,12 @@ import dev.holdpoint.review.text.GroupText;
 import dev.holdpoint.review.text.PermissionText;
 import dev.holdpoint.review.text.PullRequestNotices;
 import dev.holdpoint.review.text.PullRequestText;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reads the commands on a pull request, and carries out those that concern an existing change. */
 final class CommentCommands {
@@ -181,32 +183,39 @@ final class CommentCommands {
             CommentCommand.Allow allow,
             List<InfrastructureChange> changes) {
         // Each change of a group has a commit of its own.
-        Optional<InfrastructureChange> change = changes.stream()
+        List<InfrastructureChange> waiting = changes.stream()
                 .filter(it -> it.getStatus() != null
                         && PermissionText.awaited(it.getStatus()).isPresent())
-                .max(Comparator.comparing(it -> allow.commit().equals(Optional.of(it.getStatus().permission.commit))));
-        Optional<PermissionStatus> asked =
-                change.map(InfrastructureChange::getStatus).flatMap(PermissionText::awaited);
-
+                .toList();
         Optional<String> person = discussion
                 .context()
                 .settings()
                 .roster()
                 .holderOf(discussion.account(command.author()))
                 .map(Person::name);
-        Optional<CommandProblem> problem = CommandFlow.allow(asked.map(it -> new CommandFlow.Awaited(
-                allow.commit().equals(Optional.of(it.commit)),
-                it.byComment,
-                person.filter(it.eligible::contains).isPresent())));
+        Function<InfrastructureChange, CommandFlow.Awaited> facts = change -> {
+            PermissionStatus asked = change.getStatus().permission;
+            return new CommandFlow.Awaited(
+                    allow.commits().contains(asked.commit),
+                    asked.byComment,
+                    person.filter(asked.eligible::contains).isPresent());
+        };
+        Optional<CommandProblem> problem =
+                CommandFlow.allow(waiting.stream().map(facts).toList());
         if (problem.isPresent()) {
             return PullRequestNotices.reply(problem.get(), "");
         }
-        writer.write(change.orElseThrow(), status -> {
-            status.allowedCommit = asked.get().commit;
-            status.allowedBy = person.get();
-        });
-        return "This commit will be planned."
-                + (isObserved(change.orElseThrow()) ? "" : " The plan still needs approval.") + "\n";
+        Map<Boolean, List<InfrastructureChange>> allowed = waiting.stream()
+                .collect(Collectors.partitioningBy(
+                        it -> facts.apply(it).problem().isEmpty()));
+        for (InfrastructureChange change : allowed.get(true)) {
+            String commit = change.getStatus().permission.commit;
+            writer.write(change, status -> {
+                status.allowedCommit = commit;
+                status.allowedBy = person.orElseThrow();
+            });
+        }
+        return PermissionText.reply(allowed.get(true), allowed.get(false));
     }
 
     /** Only answers. The attestor reads the same comment with its own token, and stops the apply. */

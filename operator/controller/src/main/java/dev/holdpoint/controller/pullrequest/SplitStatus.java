@@ -9,11 +9,16 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.text.NameList;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.review.text.PermissionText;
+import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -110,10 +115,7 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
     }
 
     private static Hold waiting(List<MemberStatus> entries, List<InfrastructureChange> current, boolean draft) {
-        String overview = "planned for " + entries.size() + " stacks, each in a change of its own: "
-                + entries.stream()
-                        .map(it -> it.stack + " (" + Objects.requireNonNullElse(it.phase, Phase.Pending) + ")")
-                        .collect(Collectors.joining(", "));
+        String overview = overview(entries) + remarks(current);
         if (draft
                 && !current.isEmpty()
                 && entries.stream().allMatch(it -> it.phase == Phase.Drafted || it.phase == Phase.Refused)
@@ -133,8 +135,33 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
                         : new Hold(overview, Actor.HOLDPOINT));
     }
 
+    /** Many stacks are only counted, which leaves room for a member's message and its command. */
+    static String overview(List<MemberStatus> entries) {
+        Function<MemberStatus, Phase> phase = it -> Objects.requireNonNullElse(it.phase, Phase.Pending);
+        Stream<String> parts = entries.size() <= NameList.FEW
+                ? entries.stream().map(it -> it.stack + " (" + phase.apply(it) + ")")
+                : entries.stream()
+                        .collect(Collectors.groupingBy(phase, TreeMap::new, Collectors.counting()))
+                        .entrySet()
+                        .stream()
+                        .map(it -> it.getValue() + " " + it.getKey());
+        return "planned for " + entries.size() + " stacks, each in a change of its own: "
+                + parts.collect(Collectors.joining(", "));
+    }
+
+    private static String remarks(List<InfrastructureChange> current) {
+        long unallowed = current.stream()
+                .filter(it -> PermissionText.awaited(it.getStatus()).isPresent())
+                .count();
+        return UncoveredStacks.of(current).sentence().map(it -> ". " + it).orElse("")
+                + (unallowed > 1
+                        ? ". " + unallowed
+                                + " stacks wait for permission; the pull request's comment says how to allow them all"
+                        : "");
+    }
+
     static String merged(List<MemberStatus> members) {
         return "applied and merged by one change per stack: "
-                + members.stream().map(it -> it.stack).collect(Collectors.joining(", "));
+                + NameList.of(members.stream().map(it -> it.stack).toList());
     }
 }

@@ -72,4 +72,11 @@ class CommentCommandTest {
         assertThat(read("/holdpoint plan" + " -replace=a.b".repeat(100_000)))
                 .contains(new CommentCommand.Invalid(CommandProblem.TOO_MANY, ""));
     }
+
+    @Test
+    void allow_takes_the_full_commits_up_to_the_first_other_word() {
+        List<String> commits = List.of("a".repeat(40), "b".repeat(40));
+        assertThat(read("/holdpoint allow " + String.join(" ", commits) + " not " + "c".repeat(40)))
+                .contains(new CommentCommand.Allow(commits));
+    }
 }

@@ -57,7 +57,9 @@ class PullRequestChoicesTest {
     })
     void allow_needs_the_commit_and_the_right(
             boolean named, boolean byComment, boolean eligible, CommandProblem problem) {
-        assertThat(CommandFlow.allow(Optional.of(new CommandFlow.Awaited(named, byComment, eligible))))
+        assertThat(CommandFlow.allow(List.of(
+                        new CommandFlow.Awaited(false, true, true),
+                        new CommandFlow.Awaited(named, byComment, eligible))))
                 .isEqualTo(Optional.ofNullable(problem));
     }
 

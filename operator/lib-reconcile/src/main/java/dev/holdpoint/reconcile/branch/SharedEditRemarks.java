@@ -40,18 +40,31 @@ record SharedEditRemarks(OtherStacks others, String base, List<String> edited, L
     }
 
     @Override
-    public List<String> remarks(ChangeContext context, InfrastructurePlan plan) {
+    public List<String> uncovered(ChangeContext context, InfrastructurePlan plan) {
+        return stacksByFiles(context, plan).values().stream()
+                .flatMap(List::stream)
+                .sorted()
+                .toList();
+    }
+
+    private Map<List<String>, List<String>> stacksByFiles(ChangeContext context, InfrastructurePlan plan) {
         List<Proven> ledger = AutoApprovalHistory.upTo(
                 context.history().proven(),
                 Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse));
         List<String> group = ChangeGroup.stacksOf(context.change());
         Map<List<String>, List<String>> stacksByFiles = new LinkedHashMap<>();
         for (RecordedStack other : RecordedStack.besides(context.stack(), ledger)) {
-            List<String> files = others.usedBy(context, other, base, edited);
-            if (!files.isEmpty() && !group.contains(other.name())) {
+            List<String> files = group.contains(other.name()) ? List.of() : others.usedBy(context, other, base, edited);
+            if (!files.isEmpty()) {
                 stacksByFiles.computeIfAbsent(files, any -> new ArrayList<>()).add(other.name());
             }
         }
+        return stacksByFiles;
+    }
+
+    @Override
+    public List<String> remarks(ChangeContext context, InfrastructurePlan plan) {
+        List<String> group = ChangeGroup.stacksOf(context.change());
         List<String> remarks = new ArrayList<>();
         if (group.size() > 1) {
             remarks.add(Remarks.severalStacks(group.size()));
@@ -60,7 +73,7 @@ record SharedEditRemarks(OtherStacks others, String base, List<String> edited, L
             remarks.add(
                     "This is a follow-up: some edits of the pull request were merged with other stacks, and this plan includes them");
         }
-        stacksByFiles.forEach((files, stacks) -> {
+        stacksByFiles(context, plan).forEach((files, stacks) -> {
             for (int from = 0; from < stacks.size(); from += STACKS_PER_REMARK) {
                 remarks.add(alsoUsed(stacks.subList(from, Math.min(stacks.size(), from + STACKS_PER_REMARK)), files));
             }

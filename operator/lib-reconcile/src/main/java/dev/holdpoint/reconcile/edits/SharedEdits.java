@@ -15,4 +15,9 @@ public interface SharedEdits {
      * derives the same ones, whatever happens to other stacks during the round.
      */
     List<String> remarks(ChangeContext context, InfrastructurePlan plan);
+
+    /** The stacks that use an edited file and are not planned with the change. The remarks name the same ones. */
+    default List<String> uncovered(ChangeContext context, InfrastructurePlan plan) {
+        return List.of();
+    }
 }

@@ -47,8 +47,8 @@ public record CommentCommand(long id, long author, Request request) {
             PlanScope scope)
             implements Request {}
 
-    /** @param commit a change commit whose capabilities may run in a plan; empty if none was named in full */
-    public record Allow(Optional<String> commit) implements Request {}
+    /** @param commits the change commits whose capabilities may run in a plan, one per stack and each named in full */
+    public record Allow(List<String> commits) implements Request {}
 
     public record Why() implements Request {}
 
@@ -95,7 +95,11 @@ public record CommentCommand(long id, long author, Request request) {
         String verb = words.isEmpty() ? "" : words.getFirst();
         return switch (verb.toLowerCase(Locale.ROOT)) {
             case "plan" -> plan(words.subList(1, words.size()));
-            case "allow" -> new Allow(words.stream().skip(1).findFirst().filter(word -> word.matches("[0-9a-f]{40}")));
+            case "allow" ->
+                new Allow(words.stream()
+                        .skip(1)
+                        .takeWhile(word -> word.matches("[0-9a-f]{40}"))
+                        .toList());
             // Any further words are the person's reason, and must not delay a stop.
             case "stop" -> new Stop(words.size() > 1 && words.get(1).matches("--?kill"), written);
             case "why" -> new Why();

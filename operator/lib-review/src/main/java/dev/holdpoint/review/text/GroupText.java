@@ -1,18 +1,19 @@
 package dev.holdpoint.review.text;
 
-import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.TierName;
 import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.GroupMember.Progress;
 import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.core.text.NameList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The comment on a pull request whose stacks are planned together: a table, the plans, then what all stacks share.
@@ -67,7 +68,33 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                             .contains(member.progress());
         }
 
-        private String state() {
+        /** Whether its plan changes no resource and no output. */
+        boolean changesNothing() {
+            return !isStopped()
+                    && change.map(it -> it.getStatus().plan)
+                            .map(it -> it.counts)
+                            .filter(it -> Stream.of(it.create, it.update, it.replace, it.delete, it.forget)
+                                    .allMatch(count -> count == null || count == 0))
+                            .isPresent()
+                    && review.filter(it -> ReviewParts.of(it).changes().isEmpty())
+                            .isPresent();
+        }
+
+        /** The commit that waits for permission. */
+        Optional<String> unallowed() {
+            return change.flatMap(it -> PermissionText.awaited(it.getStatus())).map(it -> it.commit);
+        }
+
+        /** Higher for a stack that a reviewer should see earlier. */
+        int risk() {
+            return isStopped()
+                    ? Integer.MAX_VALUE
+                    : change.map(it -> it.getStatus().tier)
+                            .map(List.of(TierName.values())::indexOf)
+                            .orElse(-1);
+        }
+
+        String state() {
             if (isDeferred()) {
                 return "No plan yet";
             }
@@ -116,6 +143,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                                         it.member().stack(),
                                         it.fullReview(),
                                         it.diff(),
+                                        it.unallowed(),
                                         it.note(),
                                         it.isStopped(),
                                         it.waitsFor(Actor.REQUESTER) || it.waitsFor(Actor.PLATFORM)))
@@ -186,7 +214,10 @@ public record GroupText(String marker, int followUp, String commit, List<Section
         // The branch rules are the pull request's, so all stacks wait for the same ones.
         String head = marker + "**" + summary() + "** · " + (followUp > 0 ? "follow-up for " : "")
                 + sections.size() + (sections.size() == 1 ? " stack" : " stacks") + " at " + commit + "\n"
-                + distinct(stacks, it -> it.state().branchRules()) + "\n" + table() + next();
+                + UncoveredStacks.of(
+                                stacks.stream().map(StackSections.Stack::change).toList())
+                        .warning() + distinct(stacks, it -> it.state().branchRules()) + "\n"
+                + new StackTable(sections).markdown(limit * 2 / 3) + next();
         String setup = distinct(stacks, it -> it.review().setup());
         String shared = MarkdownCut.fit(
                 howToApprove(stacks) + distinct(stacks, it -> it.review().claim()),
@@ -201,31 +232,6 @@ public record GroupText(String marker, int followUp, String commit, List<Section
 
     private static String distinct(List<StackSections.Stack> stacks, Function<StackSections.Stack, String> text) {
         return stacks.stream().map(text).distinct().collect(Collectors.joining());
-    }
-
-    private String table() {
-        StringBuilder table = new StringBuilder(
-                "| Stack | State | Tier | Plan | Applied after | Review |\n|---|---|---|---|---|---|\n");
-        for (Section section : sections) {
-            Optional<ChangeStatus> status = section.change().map(InfrastructureChange::getStatus);
-            table.append("| " + MarkdownText.code(section.member().stack()) + " | " + section.state()
-                    + status.filter(any -> !section.isDeferred())
-                            .map(it -> new StateText(it).facts().replace("|", "\\|"))
-                            .orElse("")
-                    + " | "
-                    + status.map(it -> it.tier)
-                            .map(tier -> tier.name().toLowerCase(Locale.ROOT))
-                            .orElse("")
-                    + " | "
-                    + status.map(it -> it.summary).map(MarkdownText::cell).orElse("") + " | "
-                    + section.member().upstreams().stream()
-                            .sorted()
-                            .map(MarkdownText::code)
-                            .collect(Collectors.joining(", "))
-                    + " | " + (section.fullReview().isEmpty() ? "" : PullRequestText.link(section.fullReview()))
-                    + " |\n");
-        }
-        return table.toString();
     }
 
     private String next() {
@@ -271,9 +277,13 @@ public record GroupText(String marker, int followUp, String commit, List<Section
         boolean together = open().size() > 1
                 && count(Progress.APPLIED) + planning() == 0
                 && sections.stream().noneMatch(Section::isStopped);
+        boolean few = waiting.size() <= NameList.FEW;
         String commands = together
-                ? "\n" + MarkdownText.command(approveAll()) + HowToApprove.REJECT + "\nFor a single stack:\n" + each
-                : each + HowToApprove.REJECT;
+                ? "\n" + MarkdownText.command(approveAll()) + HowToApprove.REJECT
+                        + (few
+                                ? "\nFor a single stack:\n" + each
+                                : "\nThe command for a single stack is in its `REVIEW.md`.\n")
+                : (few || open().size() < 2 ? each : "\n" + MarkdownText.command(approveAll())) + HowToApprove.REJECT;
         return HowToApprove.HEADING
                 + (together
                         ? "\nOne approval covers all plans above, and counts for each stack that you may approve. No stack is applied until all are approved.\n"
@@ -287,13 +297,19 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                         : LimitedPage.details(HowToApprove.OPTIONAL, commands));
     }
 
+    /** The pull request's number stands for all its plans, so it fits only while they are all open. */
     private String approveAll() {
+        Optional<String> number = sections.getFirst()
+                .change()
+                .map(it -> it.getSpec().source.pullRequest)
+                .map(it -> it.number.toString())
+                .filter(any -> sections.stream().allMatch(it -> it.open().isPresent() || it.isDeferred()));
         String changes = open().stream()
                 .map(it -> it.statement().subject())
                 .map(subject -> subject.namespace() + "/" + subject.name())
                 .collect(Collectors.joining(" "));
         return CommandText.approve(
-                changes, new CombinedStatement(open()).digest().hex());
+                number.orElse(changes), new CombinedStatement(open()).digest().hex());
     }
 
     private long planning() {

@@ -5,11 +5,16 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.core.text.NameList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The part of a pull request's comment that asks a person to allow new capabilities. */
 public final class PermissionText {
+
+    static final String OPENING =
+            "\nA plan would run code with the stack's credentials that nobody has reviewed. These capabilities differ from the baseline:\n";
 
     private static final int MAX_LISTED = 20;
 
@@ -41,37 +46,63 @@ public final class PermissionText {
                         .orElse(""));
     }
 
-    private static String request(InfrastructureChange change, PermissionStatus permission, String diff, int room) {
+    /** The reply to a comment that allows some of the waiting changes. */
+    public static String reply(List<InfrastructureChange> allowed, List<InfrastructureChange> left) {
+        return (allowed.size() + left.size() == 1 ? "This commit" : stacks(allowed)) + " will be planned."
+                + (new StateText(allowed.getFirst().getStatus()).isAdvice()
+                        ? ""
+                        : allowed.size() == 1 ? " The plan still needs approval." : " The plans still need approval.")
+                + (left.isEmpty()
+                        ? ""
+                        : " Still waiting for permission: " + stacks(left)
+                                + ". Holdpoint's comment says who can give it, and how.")
+                + "\n";
+    }
+
+    private static String stacks(List<InfrastructureChange> changes) {
+        return NameList.of(changes.stream()
+                .map(it -> MarkdownText.code(it.getSpec().stacks.getFirst()))
+                .toList());
+    }
+
+    static String capabilities(PermissionStatus permission) {
         String list = permission.capabilities.stream()
                 .limit(MAX_LISTED)
                 .map(it -> it.address + ": " + it.saw)
                 .collect(Collectors.joining("\n"));
+        return "\n"
+                + MarkdownText.fenced(list
+                        + (permission.capabilities.size() > MAX_LISTED ? "\n(more are in the change's status)" : ""));
+    }
+
+    static String eligible(PermissionStatus permission) {
+        return permission.eligible.isEmpty()
+                ? ""
+                : "\nMay allow it: "
+                        + permission.eligible.stream().map(MarkdownText::code).collect(Collectors.joining(", "))
+                        + ".\n";
+    }
+
+    static String closing(ChangeStatus status) {
+        return new StateText(status).isAdvice()
+                ? "\nThe merge does not wait for this. If this commit is allowed and merged, later pull requests need no permission for its capabilities.\n"
+                : "\nThis is not an approval.\n";
+    }
+
+    private static String request(InfrastructureChange change, PermissionStatus permission, String diff, int room) {
         String id =
                 change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
         String signed = MarkdownText.command(CommandText.allow(id, permission.commit));
-        String before =
-                "\nA plan would run code with the stack's credentials that nobody has reviewed. These capabilities differ from the baseline:\n\n"
-                        + MarkdownText.fenced(list
-                                + (permission.capabilities.size() > MAX_LISTED
-                                        ? "\n(more are in the change's status)"
-                                        : ""))
-                        + "\nRead them in commit " + permission.commit
-                        + ". They may also come from the base branch, and then its diff does not show them."
-                        + " Holdpoint keeps the commit off its branches, so that no CI runs it. Fetch it with `git fetch origin refs/holdpoint/"
-                        + id + "`.\n";
-        String after = (permission.eligible.isEmpty()
-                        ? ""
-                        : "\nMay allow it: "
-                                + permission.eligible.stream()
-                                        .map(MarkdownText::code)
-                                        .collect(Collectors.joining(", ")) + ".\n")
+        String before = OPENING + capabilities(permission) + "\nRead them in commit " + permission.commit
+                + ". They may also come from the base branch, and then its diff does not show them."
+                + " Holdpoint keeps the commit off its branches, so that no CI runs it. Fetch it with `git fetch origin refs/holdpoint/"
+                + id + "`.\n";
+        String after = eligible(permission)
                 + (permission.byComment
                         ? "\nTo allow the plan, comment:\n\n`/holdpoint allow " + permission.commit
                                 + "`\n\nOr run this in a clone:\n\n" + signed
                         : "\nTo allow the plan, run this in a clone:\n\n" + signed)
-                + (new StateText(change.getStatus()).isAdvice()
-                        ? "\nThe merge does not wait for this. If this commit is allowed and merged, later pull requests need no permission for its capabilities.\n"
-                        : "\nThis is not an approval.\n");
+                + closing(change.getStatus());
         return before + CommitDiffText.of(diff, room - before.length() - after.length()) + after;
     }
 }

@@ -110,6 +110,7 @@ public final class PullRequestText {
     public String comment(String note, Optional<String> review, String fullReview, String diff, int limit) {
         String top = marker()
                 + firstLine(fullReview, review.isPresent() && !state.hasEnded())
+                + UncoveredStacks.of(List.of(change)).warning()
                 + state.branchRules()
                 + state.details()
                 + (status.phase == Phase.Drafted ? howToMarkReady() : "");

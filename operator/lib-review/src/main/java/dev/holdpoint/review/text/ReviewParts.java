@@ -42,6 +42,11 @@ record ReviewParts(
         return verdict + place + dangers + changes + notes + claim;
     }
 
+    /** The part of the place that many stacks have in common. */
+    String placeWithoutChange() {
+        return place.replaceFirst(" Change `\\S+`, round [0-9]+\\.", "");
+    }
+
     String withoutApproval() {
         return body() + setup;
     }

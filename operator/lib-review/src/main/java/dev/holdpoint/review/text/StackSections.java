@@ -1,8 +1,7 @@
 package dev.holdpoint.review.text;
 
-import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.TierName;
+import dev.holdpoint.core.text.NameList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -17,14 +17,27 @@ import java.util.stream.Collectors;
 final class StackSections {
     private static final String DEFERRED =
             "This stack may need an output that does not exist yet. It is planned again after the stacks that it reads are applied.";
+    private static final String CUT =
+            "**This section is cut. Read all of each `REVIEW.md` in the table before you approve.**";
+
     private static final String NOTES = "\n### " + Review.NOTES + "\n\n";
 
-    private static final List<TierName> TIERS = List.of(TierName.values());
+    /** A section that is cut to less than this tells a reviewer nothing. */
+    private static final int LEAST = 2_000;
+
+    /** Kept free for the notice of sections that are left out. */
+    private static final int NOTICE = 800;
 
     /** Kept free in each section for its heading and for the notice of a cut. */
     private static final int FRAME = 400;
 
     private StackSections() {}
+
+    private enum Kind {
+        PLAN,
+        NO_CHANGES,
+        PERMISSION
+    }
 
     /** A stack that has a change. */
     record Stack(GroupText.Section section, InfrastructureChange change, ReviewParts review) {
@@ -47,57 +60,132 @@ final class StackSections {
 
         /** Two diffs that are cut may differ in the rest. */
         private List<Object> sharedBy() {
+            if (kind() != Kind.PLAN) {
+                return List.of(kind());
+            }
             boolean whole = !review.changes().isEmpty() && !ChangesSection.isShortened(review.changes());
             return whole
                     ? List.of(review.changes(), state().hasEnded())
                     : List.of(section.member().stack());
         }
 
+        private Kind kind() {
+            if (section.unallowed().isPresent()) {
+                return Kind.PERMISSION;
+            }
+            boolean blocked = change.getStatus().obstacle != null
+                    || !StagingText.howToSkip(change).isEmpty();
+            return section.changesNothing() && !blocked ? Kind.NO_CHANGES : Kind.PLAN;
+        }
+
+        String note() {
+            return section.note().isEmpty() ? "" : "\n" + section.note() + "\n";
+        }
+
         private int risk() {
-            ChangeStatus status = change.getStatus();
-            return section.isStopped() ? Integer.MAX_VALUE : status.tier == null ? -1 : TIERS.indexOf(status.tier);
+            return kind() == Kind.PERMISSION ? Integer.MAX_VALUE : section.risk();
         }
     }
 
     /**
-     * The sections, the riskiest first.
+     * The sections, the riskiest first. The last ones are left out if no section would be readable otherwise.
      *
      * @param limit the most characters
      */
     static String of(List<Stack> stacks, int limit) {
-        List<List<Stack>> sections = List.copyOf(stacks.stream()
+        List<List<Stack>> all = List.copyOf(stacks.stream()
                 .sorted(Comparator.comparingInt(Stack::risk).reversed())
                 .collect(Collectors.groupingBy(Stack::sharedBy, LinkedHashMap::new, Collectors.toList()))
                 .values());
+        IdentityHashMap<List<Stack>, Integer> lengths = new IdentityHashMap<>();
+        all.forEach(it -> lengths.put(it, section(it, stacks, limit).length()));
+        List<List<Stack>> sections = new ArrayList<>();
+        List<Stack> omitted = new ArrayList<>();
+        int needed = NOTICE;
+        for (List<Stack> section : all) {
+            needed += Math.min(lengths.get(section), LEAST);
+            if (needed <= limit || sections.isEmpty() || lengths.get(section) == 0) {
+                sections.add(section);
+            } else {
+                omitted.addAll(section);
+            }
+        }
+        String notice = omitted.isEmpty()
+                ? ""
+                : "\n> [!WARNING]\n> **This comment has no room for " + omitted.size() + " of the stacks:** "
+                        + NameList.of(omitted.stream().map(Stack::name).toList())
+                        + ". Read the `REVIEW.md` of each in the table before you approve.\n";
+
         // Short sections leave their room to the long ones.
         IdentityHashMap<List<Stack>, String> texts = new IdentityHashMap<>();
-        int room = limit;
-        for (List<Stack> section : sections.stream()
-                .sorted(Comparator.comparingInt(
-                        it -> it.getFirst().review().body().length()
-                                + it.getFirst().section().diff().length()))
-                .toList()) {
+        int room = limit - notice.length();
+        for (List<Stack> section :
+                sections.stream().sorted(Comparator.comparingInt(lengths::get)).toList()) {
             String text = section(section, stacks, room / (sections.size() - texts.size()));
             texts.put(section, text);
             room -= text.length();
         }
-        return sections.stream().map(texts::get).collect(Collectors.joining());
+        return notice + sections.stream().map(texts::get).collect(Collectors.joining());
     }
 
     private static String section(List<Stack> stacks, List<Stack> all, int limit) {
+        return switch (stacks.getFirst().kind()) {
+            case PLAN -> plan(stacks, all, limit);
+            case NO_CHANGES -> MarkdownCut.fit(unchanged(stacks, all), limit, CUT);
+            case PERMISSION ->
+                stacks.size() == 1 ? plan(stacks, all, limit) : new GroupPermissionText(stacks).section(limit);
+        };
+    }
+
+    /** The table says that these stacks do not change. Only a warning, a wait or a note that no other section has takes more room. */
+    private static String unchanged(List<Stack> stacks, List<Stack> all) {
+        Set<String> elsewhere = all.stream()
+                .filter(it -> it.kind() == Kind.PLAN)
+                .flatMap(it -> (it.review().dangers() + it.review().notes()).lines())
+                .collect(Collectors.toSet());
+        Function<Stack, String> remarks = stack -> {
+            // Without a diff to end them, the dangers include the notes.
+            String text = withoutGroupNote(stack.review().dangers(), all.size());
+            boolean repeated = text.startsWith(NOTES) && text.lines().allMatch(elsewhere::contains);
+            return stack.state().details() + stack.note() + (repeated ? "" : text);
+        };
+        List<Stack> remarked =
+                stacks.stream().filter(it -> !remarks.apply(it).isEmpty()).toList();
+        return remarked.isEmpty()
+                ? ""
+                : heading(remarked, "without changes") + "\n**No changes.**\n" + shared(remarked, remarks);
+    }
+
+    /** @param common follows the number of the stacks, if they are too many for a heading */
+    static String heading(List<Stack> stacks, String common) {
+        return "\n---\n\n## "
+                + (stacks.size() > NameList.FEW
+                        ? stacks.size() + " stacks " + common + "\n\n"
+                        : stacks.size() == 1 ? "Stack " : "Stacks ")
+                + names(stacks) + "\n";
+    }
+
+    private static String places(List<Stack> stacks) {
+        if (stacks.size() > NameList.FEW) {
+            return shared(stacks, it -> withoutName(it.review().placeWithoutChange()));
+        }
+        return stacks.size() == 1
+                ? withoutName(stacks.getFirst().review().place())
+                : stacks.stream().map(it -> it.review().place()).collect(Collectors.joining());
+    }
+
+    private static String plan(List<Stack> stacks, List<Stack> all, int limit) {
         boolean ended = stacks.getFirst().state().hasEnded();
         String state = shared(stacks, stack -> state(stack, limit - FRAME));
         String review = shared(stacks, stack -> verdict(stack.review().verdict()))
-                + (stacks.size() == 1
-                        ? withoutName(stacks.getFirst().review().place())
-                        : stacks.stream().map(stack -> stack.review().place()).collect(Collectors.joining()))
+                + places(stacks)
                 + shared(stacks, stack -> withoutGroupNote(stack.review().dangers(), all.size()))
                 + stacks.getFirst().review().changes()
                 + shared(stacks, stack -> withoutGroupNote(stack.review().notes(), all.size()));
         if (state.isEmpty() && review.isEmpty()) {
             return "";
         }
-        String text = "\n---\n\n## " + (stacks.size() == 1 ? "Stack " : "Stacks ") + names(stacks) + "\n"
+        String text = heading(stacks, "with the same changes")
                 + state
                 + (ended && !review.isEmpty() ? LimitedPage.details(PullRequestText.AS_REVIEWED, review) : review)
                 + stacks.stream()
@@ -107,10 +195,7 @@ final class StackSections {
             return text;
         }
         String confirmation = shared(stacks, stack -> stack.state().confirmation());
-        String kept = MarkdownCut.fit(
-                text,
-                limit - confirmation.length(),
-                "**This section is cut. Read all of each `REVIEW.md` in the table before you approve.**");
+        String kept = MarkdownCut.fit(text, limit - confirmation.length(), CUT);
         return kept + (kept.contains(confirmation) ? "" : confirmation);
     }
 

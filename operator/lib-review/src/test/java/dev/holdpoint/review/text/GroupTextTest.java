@@ -19,7 +19,7 @@ class GroupTextTest {
     private static final String ROUTINE = "14-scale-service";
     private static final String EXPOSED = "13-sg-open-world";
 
-    private static GroupText.Section section(String stack, String plan, Progress progress, String... remarks) {
+    static GroupText.Section section(String stack, String plan, Progress progress, String... remarks) {
         Subject subject =
                 new Subject("agents", stack, 1, "More", "Busy week.", "claude (agent)", "holdpoint/agents/" + stack);
         ReviewModel it = Corpus.model(Corpus.bytes(plan + ".json"), Optional.of(subject));

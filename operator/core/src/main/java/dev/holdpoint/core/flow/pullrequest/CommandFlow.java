@@ -2,6 +2,7 @@ package dev.holdpoint.core.flow.pullrequest;
 
 import dev.holdpoint.core.flow.pullrequest.PullRequestStep.Action;
 import dev.holdpoint.core.flow.pullrequest.PullRequestStep.RejectPlan;
+import java.util.List;
 import java.util.Optional;
 
 /** Decides whether a command can be carried out on its pull request. */
@@ -44,20 +45,31 @@ public final class CommandFlow {
      *
      * @param byComment false if only a signed tag can allow it
      */
-    public record Awaited(boolean named, boolean byComment, boolean eligible) {}
+    public record Awaited(boolean named, boolean byComment, boolean eligible) {
+        /** Why the comment does not allow this commit. */
+        public Optional<CommandProblem> problem() {
+            if (!named) {
+                return Optional.of(CommandProblem.OTHER_COMMIT);
+            }
+            if (!byComment) {
+                return Optional.of(CommandProblem.TAG_ONLY);
+            }
+            return eligible ? Optional.empty() : Optional.of(CommandProblem.NOT_ELIGIBLE);
+        }
+    }
 
-    /** Why {@code allow} is rejected; empty if it is carried out. */
-    public static Optional<CommandProblem> allow(Optional<Awaited> commit) {
-        if (commit.isEmpty()) {
+    /** Why {@code allow} is rejected; empty if it is carried out for at least one of the commits. */
+    public static Optional<CommandProblem> allow(List<Awaited> commits) {
+        if (commits.isEmpty()) {
             return Optional.of(CommandProblem.NOTHING_TO_ALLOW);
         }
-        if (!commit.get().named()) {
-            return Optional.of(CommandProblem.OTHER_COMMIT);
-        }
-        if (!commit.get().byComment()) {
-            return Optional.of(CommandProblem.TAG_ONLY);
-        }
-        return commit.get().eligible() ? Optional.empty() : Optional.of(CommandProblem.NOT_ELIGIBLE);
+        return commits.stream().anyMatch(it -> it.problem().isEmpty())
+                ? Optional.empty()
+                : commits.stream()
+                        .filter(Awaited::named)
+                        .findFirst()
+                        .orElse(commits.getFirst())
+                        .problem();
     }
 
     /**
