@@ -17,6 +17,7 @@ kind: ClusterRole
 metadata: {name: state-import-change}
 rules:
   - {apiGroups: [holdpoint.dev], resources: [infrastructurechanges], verbs: [get, list, watch, create, patch]}
+  - {apiGroups: [holdpoint.dev], resources: [infrastructurestacks], verbs: [get, list]}
   - {apiGroups: [apps], resources: [deployments], resourceNames: [operator], verbs: [get]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

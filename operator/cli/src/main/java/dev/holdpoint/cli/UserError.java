@@ -19,6 +19,11 @@ public final class UserError extends RuntimeException {
         return new UserError(exit, getMessage() + text);
     }
 
+    /** The same error for one of several subjects. */
+    public UserError about(String subject) {
+        return new UserError(exit, subject + ": " + getMessage());
+    }
+
     /** Runs a command and returns its exit code, or that of its error. */
     public static int reported(CommandSpec spec, IntSupplier command) {
         try {

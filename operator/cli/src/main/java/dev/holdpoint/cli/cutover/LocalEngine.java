@@ -5,10 +5,10 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.Programs;
+import dev.holdpoint.cli.state.EngineCall;
 import dev.holdpoint.cli.state.StateFile;
 import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.ports.StateHead;
-import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.review.text.Sentences;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Reads a backend with the user's own Terraform or OpenTofu and credentials. It works in an empty folder with the signed address,
@@ -46,7 +45,7 @@ record LocalEngine(EngineName preferred, Map<String, String> environment) {
             Files.writeString(folder.path().resolve("backend.tf.json"), backend.configuration());
             Files.createDirectory(folder.path().resolve("no-plugins"));
             // init sets the backend up, and then fails for want of the state's providers. A pull needs none.
-            Run init = run(
+            EngineCall init = run(
                     folder.path(),
                     backend,
                     "init",
@@ -54,7 +53,7 @@ record LocalEngine(EngineName preferred, Map<String, String> environment) {
                     "-input=false",
                     "-lock=false",
                     "-plugin-dir=no-plugins");
-            Run pull = run(folder.path(), backend, "state", "pull", "-no-color");
+            EngineCall pull = run(folder.path(), backend, "state", "pull", "-no-color");
             if (pull.exit() != 0) {
                 boolean initialized = Files.exists(folder.path().resolve(".terraform/terraform.tfstate"));
                 throw new UserError(
@@ -73,17 +72,7 @@ record LocalEngine(EngineName preferred, Map<String, String> environment) {
         }
     }
 
-    private record Run(int exit, byte[] output, String errors) {
-        String indentedErrors() {
-            return errors.lines()
-                    .filter(line -> !line.isBlank())
-                    .map(line -> "  " + Sentences.visible(line) + "\n")
-                    .collect(Collectors.joining());
-        }
-    }
-
-    /** The state comes through a pipe, so that it is never on the disk. */
-    private Run run(Path folder, StateBackend backend, String... arguments) throws IOException {
+    private EngineCall run(Path folder, StateBackend backend, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(onPath(name())
                 .orElseThrow(() -> new UserError(
                         Exit.STALLED,
@@ -91,28 +80,6 @@ record LocalEngine(EngineName preferred, Map<String, String> environment) {
                 .toAbsolutePath()
                 .toString()));
         command.addAll(List.of(arguments));
-        Path errors = folder.resolve("errors.txt");
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(folder.toFile()).redirectError(errors.toFile());
-        Map<String, String> variables = builder.environment();
-        variables.clear();
-        variables.putAll(environment);
-        // These could select another backend or workspace, or overwrite the user's own working directory.
-        variables
-                .keySet()
-                .removeIf(name ->
-                        name.startsWith("TF_CLI_ARGS") || name.equals("TF_DATA_DIR") || name.equals("TF_WORKSPACE"));
-        backend.selectedWorkspace().ifPresent(workspace -> variables.put("TF_WORKSPACE", workspace));
-        Process process = builder.start();
-        try {
-            process.getOutputStream().close();
-            byte[] output = process.getInputStream().readAllBytes();
-            return new Run(process.waitFor(), output, new String(Files.readAllBytes(errors), StandardCharsets.UTF_8));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unavailable("interrupted while " + name() + " ran", e);
-        } finally {
-            process.destroy();
-        }
+        return EngineCall.run(command, folder, environment, backend.selectedWorkspace());
     }
 }

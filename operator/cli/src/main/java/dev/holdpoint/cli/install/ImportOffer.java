@@ -4,18 +4,24 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.state.ImportBatch;
+import dev.holdpoint.cli.state.StateFile;
 import dev.holdpoint.cli.state.StateImport;
+import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.review.text.Sentences;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -23,10 +29,10 @@ import picocli.CommandLine.Model.CommandSpec;
  *
  * @param consent answers a question
  * @param clusterFlags select this cluster in a printed command
- * @param limit how long to wait for the plans
+ * @param limit how long to wait for each plan
  */
 record ImportOffer(
-        StateClient cluster, CommandSpec spec, Predicate<String> consent, String clusterFlags, Duration limit) {
+        KubernetesClient client, CommandSpec spec, Predicate<String> consent, String clusterFlags, Duration limit) {
 
     /** Asks at the terminal. Without one, the answer is no. */
     @SuppressWarnings("SystemConsoleNull") // Java 22 to 24 always have a console, which then reads standard input.
@@ -37,37 +43,53 @@ record ImportOffer(
 
     /** Returns the highest exit code of the imports. One that fails does not stop the others. */
     int run(List<StateToImport> states, FolderSettings settings) {
-        PrintWriter out = spec.commandLine().getOut();
+        Map<String, List<StateToImport>> agreed = states.stream()
+                .filter(this::isAgreed)
+                .collect(Collectors.groupingBy(
+                        state -> state.stack().getSpec().repository, TreeMap::new, Collectors.toList()));
+        List<StateToImport> left = new ArrayList<>(states);
         int exit = Exit.DONE;
-        Map<StateToImport, InfrastructureChange> opened = new LinkedHashMap<>();
-        for (StateToImport state : states) {
-            if (state.file().isPresent()
-                    && consent.test(
-                            "Import " + Sentences.visible(state.file().get().toString()) + " into the stack "
-                                    + state.name() + "? The file stays as it is, and the import needs approval.")) {
-                exit = Math.max(exit, attempt(() -> {
-                    opened.put(
-                            state,
-                            StateImport.start(
-                                    cluster, state.name(), state.file().get(), out));
-                    return Exit.DONE;
-                }));
-            }
+        for (List<StateToImport> ofRepository : agreed.values()) {
+            exit = Math.max(
+                    exit,
+                    attempt(() -> ofRepository.size() == 1
+                            ? importOne(ofRepository.getFirst(), settings, left)
+                            : importSeveral(ofRepository, left)));
         }
-        Instant end = Instant.now().plus(limit);
-        for (var entry : opened.entrySet()) {
-            exit = Math.max(exit, attempt(() -> follow(entry.getKey(), entry.getValue(), settings, end)));
-        }
-        List<StateToImport> left =
-                states.stream().filter(it -> !opened.containsKey(it)).toList();
+        PrintWriter out = spec.commandLine().getOut();
         if (!left.isEmpty()) {
             out.println();
             out.println(
                     "These stacks plan no change until their state is imported. Stop applying them elsewhere, and run in the repository's root:");
             left.forEach(state -> out.println("  " + Sentences.visible(state.command() + clusterFlags)));
         }
+        if (left.size() > 1) {
+            out.println("Or import them together, with one approval from each person:");
+            out.println("  holdpoint state import --all" + Sentences.visible(clusterFlags));
+        }
         out.flush();
         return exit;
+    }
+
+    private boolean isAgreed(StateToImport state) {
+        return state.file().isPresent()
+                && consent.test("Import " + Sentences.visible(state.file().get().toString()) + " into the stack "
+                        + state.name() + "? The file stays as it is, and the import needs approval.");
+    }
+
+    private int importSeveral(List<StateToImport> states, List<StateToImport> left) {
+        Map<String, Path> files = states.stream()
+                .collect(Collectors.toMap(StateToImport::name, it -> it.file().orElseThrow()));
+        Path checkout = files.get(states.getFirst().name()).toAbsolutePath().resolveSibling("");
+        ImportBatch.Request request =
+                new ImportBatch.Request(Namespaces.AGENTS, StateImport.DEFAULT_REASON, checkout, clusterFlags, limit);
+        ImportBatch.Outcome outcome = new ImportBatch(client, spec, request)
+                .run(
+                        states.stream().map(StateToImport::stack).toList(),
+                        stack -> StateFile.read(
+                                files.get(stack.getMetadata().getName()).toString()));
+        left.removeIf(it -> files.containsKey(it.name()) && !outcome.left().contains(it.name()));
+        return outcome.exit();
     }
 
     private int attempt(IntSupplier step) {
@@ -76,21 +98,24 @@ record ImportOffer(
             try {
                 return step.getAsInt();
             } catch (Stalled e) {
-                throw new UserError(
-                        Exit.STALLED,
-                        e.getMessage() + "\ndocs/operate/state.md#import-existing-state says who may import a state.");
+                throw StateImport.denied(e);
             }
         });
     }
 
-    private int follow(StateToImport state, InfrastructureChange opened, FolderSettings settings, Instant end) {
+    private int importOne(StateToImport state, FolderSettings settings, List<StateToImport> left) {
         PrintWriter out = spec.commandLine().getOut();
+        StateClient cluster = new StateClient(client);
+        InfrastructureChange opened =
+                StateImport.start(cluster, state.name(), state.file().orElseThrow(), out);
+        left.remove(state);
+        out.println();
         out.println("Planning the import of " + state.name()
                 + ". From now on, do not apply this stack with the local state.");
         out.flush();
         boolean onForge = settings.all(ChangeRepository.class).stream()
                 .anyMatch(it -> it.getSpec().forge != null
                         && it.getMetadata().getName().equals(state.stack().getSpec().repository));
-        return StateImport.follow(cluster, opened, onForge, Duration.between(Instant.now(), end), out);
+        return StateImport.follow(cluster, opened, onForge, limit, out);
     }
 }

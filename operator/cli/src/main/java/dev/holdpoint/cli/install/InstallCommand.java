@@ -285,7 +285,7 @@ public final class InstallCommand implements Callable<Integer> {
         new NextSteps(client, settings, spec.commandLine().getOut())
                 .print(local, agent.filter(any -> hasStacks), stateless, flags);
         return new ImportOffer(
-                        states,
+                        client,
                         spec,
                         question -> importStates || ImportOffer.ask(question),
                         flags,

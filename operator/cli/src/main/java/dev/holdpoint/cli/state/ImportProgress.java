@@ -3,6 +3,7 @@ package dev.holdpoint.cli.state;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Pause;
@@ -29,21 +30,41 @@ final class ImportProgress {
 
     /** Returns the exit code. */
     int follow(InfrastructureChange opened, Duration patience) {
-        String namespace = opened.getMetadata().getNamespace();
-        String name = opened.getMetadata().getName();
-        String id = namespace + "/" + name;
-        out.println("Change: " + id);
+        out.println("Change: " + ChangeName.of(opened));
         long end = System.nanoTime() + patience.toNanos();
         InfrastructureChange change = opened;
-        while (ChangeState.isBeforeReview(change)
-                && !ChangeState.needsAdministrator(change)
-                && ApproverCommand.of(change).isEmpty()
-                && System.nanoTime() < end) {
+        while (isUnderWay(change) && System.nanoTime() < end) {
             Pause.of(POLL);
-            change = cluster.change(namespace, name)
-                    .orElseThrow(() -> new UserError(Exit.REFUSED, "the change " + id + " was deleted"));
+            change = reread(change);
         }
-        String watch = "kubectl get ichg -n " + namespace + " " + name + " -w";
+        requireViable(change);
+        if (ChangeState.phase(change) == Phase.AwaitingApproval) {
+            out.println("Review: " + review(change));
+            out.println("The state is " + verb(change) + " after " + approvals(change) + ".");
+        } else {
+            out.println("It is " + ChangeState.phase(change) + ". " + ChangeState.message(change));
+        }
+        ApproverCommand.of(change).map(ApproverCommand::lines).ifPresent(lines -> lines.forEach(out::println));
+        out.println("Follow it: " + watch(change));
+        return Exit.DONE;
+    }
+
+    InfrastructureChange reread(InfrastructureChange change) {
+        ChangeName id = ChangeName.of(change);
+        return cluster.change(id.namespace(), id.name())
+                .orElseThrow(() -> new UserError(Exit.REFUSED, "the change " + id + " was deleted"));
+    }
+
+    /** Whether the review is yet to come, and no person must act first. */
+    static boolean isUnderWay(InfrastructureChange change) {
+        return ChangeState.isBeforeReview(change)
+                && !ChangeState.needsAdministrator(change)
+                && ApproverCommand.of(change).isEmpty();
+    }
+
+    /** Fails if the change has ended without storing its state, or waits for an administrator. */
+    static void requireViable(InfrastructureChange change) {
+        ChangeName id = ChangeName.of(change);
         if (!ChangeState.isOpen(change)) {
             throw new UserError(
                     Exit.REFUSED,
@@ -53,31 +74,29 @@ final class ImportProgress {
         if (ChangeState.needsAdministrator(change)) {
             throw new UserError(
                     Exit.STALLED,
-                    id + " waits for an administrator: " + ChangeState.message(change) + "\nFollow it: " + watch);
+                    id + " waits for an administrator: " + ChangeState.message(change) + "\nFollow it: "
+                            + watch(change));
         }
-        if (ChangeState.phase(change) == Phase.AwaitingApproval) {
-            awaiting(change);
-        } else {
-            out.println("It is " + ChangeState.phase(change) + ". " + ChangeState.message(change));
-        }
-        ApproverCommand.of(change).map(ApproverCommand::lines).ifPresent(lines -> lines.forEach(out::println));
-        out.println("Follow it: " + watch);
-        return Exit.DONE;
+    }
+
+    private static String watch(InfrastructureChange change) {
+        ChangeName id = ChangeName.of(change);
+        return "kubectl get ichg -n " + id.namespace() + " " + id.name() + " -w";
     }
 
     private static String verb(InfrastructureChange change) {
         return ChangeOperation.of(change) instanceof ChangeOperation.Import ? "imported" : "restored";
     }
 
-    private void awaiting(InfrastructureChange change) {
-        int required = change.getStatus().plan.required;
+    static String review(InfrastructureChange change) {
         PullRequestStatus pullRequest = change.getStatus().pullRequest;
-        out.println("Review: "
-                + (pullRequest != null && pullRequest.url != null
-                        ? Sentences.visible(pullRequest.url)
-                        : RoundDerivation.folder(change) + "REVIEW.md on the branch "
-                                + RoundDerivation.branch(change)));
-        out.println("The state is " + verb(change) + " after " + required + (required == 1 ? " approval" : " approvals")
-                + ".");
+        return pullRequest != null && pullRequest.url != null
+                ? Sentences.visible(pullRequest.url)
+                : RoundDerivation.folder(change) + "REVIEW.md on the branch " + RoundDerivation.branch(change);
+    }
+
+    static String approvals(InfrastructureChange change) {
+        int required = change.getStatus().plan.required;
+        return required + (required == 1 ? " approval" : " approvals");
     }
 }

@@ -13,6 +13,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.Stalled;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import java.util.Optional;
  * @param name of the change; null to derive it from the stack and the state
  */
 public record StateImport(String stack, String namespace, String name, String reason) {
-    static final String DEFAULT_REASON = "Moves the existing state of this stack to Holdpoint.";
+    public static final String DEFAULT_REASON = "Moves the existing state of this stack to Holdpoint.";
     private static final int DIGEST_IN_NAME = 8;
 
     /** Opens the import of a file with the defaults of {@code state import}, or finds the one that is open. */
@@ -56,6 +57,13 @@ public record StateImport(String stack, String namespace, String name, String re
                             "the import of " + opened.getSpec().stacks.getFirst() + " was deleted"));
         }
         return new ImportProgress(cluster, out).follow(change, Duration.between(Instant.now(), end));
+    }
+
+    /** Explains a request that the cluster denied. */
+    public static UserError denied(Stalled cause) {
+        return new UserError(
+                Exit.STALLED,
+                cause.getMessage() + "\ndocs/operate/state.md#import-existing-state says who may import a state.");
     }
 
     private static boolean awaitsPullRequest(InfrastructureChange change) {

@@ -12,23 +12,27 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code state import}: uploads a state and opens the change that imports it. */
+/** {@code state import}: uploads a state and opens the change that imports it, for one stack or for all. */
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
         description = {
             "Opens a change that imports a state into a stack that has none. It requires approval at tier high.",
             "Example: terraform state pull | holdpoint state import prod -",
-            "Exit 0 when the change is open; 2 for bad input; 4 when it is refused; 6 without permission."
+            "With --all, it does so for each stack that waits for its existing state, and prints one command that approves them. Run it again to continue.",
+            "Exit 0 when the change is open; 2 for bad input; 3 when --all must be run again later; 4 when it is refused; 6 without permission."
         })
 public final class StateImportCommand implements Callable<Integer> {
 
@@ -38,14 +42,33 @@ public final class StateImportCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions options = new ClusterOptions();
 
-    @Parameters(index = "0", paramLabel = "STACK", description = "name of the stack")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "STACK", description = "name of the stack")
     private String stack;
 
     @Parameters(
             index = "1",
+            arity = "0..1",
             paramLabel = "FILE",
             description = "output of `terraform state pull` or `tofu state pull`; - for standard input")
     private String file;
+
+    @Option(
+            names = "--all",
+            description =
+                    "in place of STACK and FILE: read each state from its local file, or pull it in the stack's folder")
+    private boolean all;
+
+    @Option(
+            names = "--checkout",
+            paramLabel = "DIR",
+            description = "with --all, the root of the clone from which you apply today (default: this folder)")
+    private Path checkout;
+
+    @Option(
+            names = "--repository",
+            paramLabel = "NAME",
+            description = "with --all, the ChangeRepository of that clone, if there are several")
+    private String repository;
 
     @Option(
             names = {"-n", "--namespace"},
@@ -64,21 +87,54 @@ public final class StateImportCommand implements Callable<Integer> {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description = "how long to wait for the review to be published (default: ${DEFAULT-VALUE})")
+            description =
+                    "how long to wait for the review to be published; with --all, for each next one (default: ${DEFAULT-VALUE})")
     private int wait = 300;
 
     @Override
     public Integer call() {
-        return UserError.reported(spec, () -> {
-            StateFile state = StateFile.read(file);
-            out().println("State: " + state.summary());
-            try (KubernetesClient client = options.client()) {
-                StateClient cluster = new StateClient(client);
-                requireEnforcing(client);
-                InfrastructureChange change = new StateImport(stack, namespace, name, reason).open(cluster, state);
-                return new ImportProgress(cluster, out()).follow(change, Duration.ofSeconds(wait));
+        if (all ? stack != null || name != null : file == null || checkout != null || repository != null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    all
+                            ? "--all takes no STACK, FILE or --name"
+                            : "give STACK and FILE, or --all; only --all takes --checkout and --repository");
+        }
+        return UserError.reported(spec, all ? this::importAll : this::importOne);
+    }
+
+    private int importOne() {
+        StateFile state = StateFile.read(file);
+        out().println("State: " + state.summary());
+        try (KubernetesClient client = options.client()) {
+            StateClient cluster = new StateClient(client);
+            requireEnforcing(client);
+            InfrastructureChange change = new StateImport(stack, namespace, name, reason).open(cluster, state);
+            return new ImportProgress(cluster, out()).follow(change, Duration.ofSeconds(wait));
+        }
+    }
+
+    private int importAll() {
+        try (KubernetesClient client = options.client()) {
+            List<InfrastructureStack> stacks = new UnimportedStacks(client).of(repository);
+            if (stacks.isEmpty()) {
+                out().println(
+                                "No stack waits for an import: each has its state, only observes, or has no spec.existingState.");
+                return Exit.DONE;
             }
-        });
+            CheckoutStates states = new CheckoutStates(checkout == null ? Path.of(".") : checkout, System.getenv());
+            ImportBatch.Request request = new ImportBatch.Request(
+                    namespace, reason, states.root(), options.flags(), Duration.ofSeconds(wait));
+            ImportBatch.Outcome outcome =
+                    new ImportBatch(client, spec, request).run(stacks, it -> states.read(it.getSpec()));
+            if (outcome.left().isEmpty()) {
+                return Exit.DONE;
+            }
+            out().println();
+            out().println("Not ready for approval: " + String.join(", ", outcome.left())
+                    + ". Repeat this import command to continue; it keeps the open imports.");
+            return outcome.exit() == Exit.DONE ? Exit.HUMANS : outcome.exit();
+        }
     }
 
     /** The operator refuses such an import in any case, but only after the upload, which nobody can delete. */

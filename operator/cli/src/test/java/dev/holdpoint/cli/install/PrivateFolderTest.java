@@ -8,7 +8,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.TerragruntSpec;
 import dev.holdpoint.cli.settings.SettingsInput;
-import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.cli.state.ImportCluster;
 import dev.holdpoint.review.text.ImportCommandLine;
 import dev.holdpoint.testing.KubeServer;
 import java.io.IOException;
@@ -17,8 +17,11 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,7 @@ final class PrivateFolderTest {
         stack.setSpec(new StackSpec());
         stack.getSpec().engine = new EngineSpec();
         stack.getSpec().engine.name = EngineName.Terraform;
+        stack.getSpec().repository = "infra";
         stack.getSpec().existingState = "terraform.tfstate";
     }
 
@@ -99,20 +103,21 @@ final class PrivateFolderTest {
     private int offer(Path state, boolean consent) throws IOException {
         Files.writeString(
                 Files.createDirectories(local.root().resolve("states")).resolve("web"), "\ufeff" + state + "\r\n");
+        return offer(
+                StateToImport.of(
+                                stack, local, new SettingsInput(new CommandLine(new InstallCommand()).getCommandSpec()))
+                        .stream()
+                        .toList(),
+                question -> consent);
+    }
+
+    private int offer(List<StateToImport> states, Predicate<String> consent) {
         CommandSpec spec = new CommandLine(new InstallCommand())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(out))
                 .getCommandSpec();
-        return new ImportOffer(
-                        new StateClient(kube.client()),
-                        spec,
-                        question -> consent,
-                        " --context prod",
-                        Duration.ofSeconds(5))
-                .run(
-                        StateToImport.of(stack, local, new SettingsInput(spec)).stream()
-                                .toList(),
-                        settings);
+        return new ImportOffer(kube.client(), spec, consent, " --context prod", Duration.ofSeconds(5))
+                .run(states, settings);
     }
 
     @Test
@@ -129,6 +134,23 @@ final class PrivateFolderTest {
         assertThat(offer(local.root().resolve("gone.tfstate"), true)).isEqualTo(2);
         assertThat(out.toString())
                 .contains("gone.tfstate: there is no such file", "holdpoint state import web terraform.tfstate");
+    }
+
+    @Test
+    void several_states_get_one_approval(@TempDir Path checkout) throws IOException {
+        ImportCluster cluster = new ImportCluster(kube, checkout);
+        List<StateToImport> states = new ArrayList<>();
+        for (String name : List.of("a", "b", "declined", "gone")) {
+            states.add(new StateToImport(cluster.stack(name, any -> {}), Optional.of(cluster.file(name))));
+        }
+        Files.delete(cluster.file("gone"));
+
+        assertThat(offer(states, question -> !question.contains("declined"))).isEqualTo(2);
+        assertThat(out.toString())
+                .containsOnlyOnce("holdpoint approve")
+                .containsPattern("approve \\S+import-a-\\w+ \\S+import-b-")
+                .contains("state import declined ", "state import gone ", "holdpoint state import --all --context prod")
+                .doesNotContain("state import a ");
     }
 
     @Test
