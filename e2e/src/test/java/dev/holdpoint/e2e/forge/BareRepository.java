@@ -162,6 +162,11 @@ final class BareRepository implements AutoCloseable {
                 """);
     }
 
+    /** From now on the Git server rejects every push with this line. */
+    void rejectPushes(String message) {
+        hook("pre-receive", "#!/bin/sh\ncat >/dev/null\necho '" + message + "' >&2\nexit 1\n");
+    }
+
     void addSigner(String email, String sshPublicKey) {
         Path signers = folder.resolve(SIGNERS);
         TextFile.write(signers, TextFile.readIfThere(signers).orElse("") + email + " " + sshPublicKey + "\n");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.eclipse.jgit.errors.MissingObjectException;
 import org.eclipse.jgit.errors.TransportException;
@@ -30,6 +31,10 @@ import org.eclipse.jgit.transport.Transport;
 final class Pushing {
     private static final int WORDS = 800;
 
+    /** GitHub reports its own failures as rejections. Only a line's start counts, because a rule's message can quote a file's name. */
+    private static final Pattern OUTAGE = Pattern.compile(
+            "(?md)^(?:Unable to determine if workflow .* due to timeout|fatal error in commit_refs|Internal Server Error)");
+
     private Pushing() {}
 
     /** What became of one ref. */
@@ -42,6 +47,9 @@ final class Pushing {
 
         /** The remote said no, in its own words. */
         record Refused(String ref, String why) implements Fate {}
+
+        /** The remote failed, and may accept the same push later. */
+        record Failed(String ref, String why) implements Fate {}
 
         /** Nobody knows. */
         record Unknown(String ref) implements Fate {}
@@ -146,6 +154,9 @@ final class Pushing {
                 case Fate.Lost(var ref) -> lost = lost.or(() -> Optional.of(new PushResult.LeaseLost(ref)));
                 case Fate.Refused(var ref, var why) ->
                     refused = refused.or(() -> Optional.of(new PushResult.Denied(ref, why)));
+                case Fate.Failed(var ref, var why) ->
+                    throw new Unavailable(
+                            "The remote failed during the push of " + ref + " (" + why + "); Holdpoint retries.");
                 case Fate.Unknown(var ref) ->
                     throw new Unavailable("The remote reported no result for the push of " + ref + ".");
             }
@@ -163,7 +174,10 @@ final class Pushing {
             case REJECTED_REMOTE_CHANGED -> new Fate.Lost(ref);
             case REJECTED_NONFASTFORWARD -> new Fate.Refused(ref, "it accepts only fast-forward pushes");
             case REJECTED_NODELETE -> new Fate.Refused(ref, "it does not let refs be deleted");
-            case REJECTED_OTHER_REASON -> new Fate.Refused(ref, words(update.getMessage(), messages));
+            case REJECTED_OTHER_REASON ->
+                OUTAGE.matcher(update.getMessage() + "\n" + messages).find()
+                        ? new Fate.Failed(ref, words(update.getMessage(), messages))
+                        : new Fate.Refused(ref, words(update.getMessage(), messages));
             case NOT_ATTEMPTED, AWAITING_REPORT -> new Fate.Unknown(ref);
         };
     }
