@@ -28,6 +28,7 @@ final class FakeGitHubState {
     final List<Comment> comments = new ArrayList<>();
     final List<Activity> activities = new ArrayList<>();
     final List<CheckRun> checkRuns = new ArrayList<>();
+    final List<WorkflowRun> workflowRuns = new ArrayList<>();
     final List<Ruleset> rulesets = new ArrayList<>();
 
     /** For these, {@code branches} is one of GitHub's own patterns for tags. */
@@ -119,6 +120,8 @@ final class FakeGitHubState {
 
     /** Each starts a thread, which stays unresolved. */
     record LineComment(long id, String path, int line, String text) {}
+
+    record WorkflowRun(long suite, String commit, long workflow, String event) {}
 
     record Activity(long id, String repository, Push push, String type, Instant time) {}
 
@@ -296,7 +299,7 @@ final class FakeGitHubState {
                     .filter(review -> review.state.equals("APPROVED"))
                     .forEach(review -> review.state = "DISMISSED");
         }
-        if (forced || sameFiles) {
+        if (forced || sameFiles || keepsDiff(pull, commit)) {
             pull.reviews.stream().filter(review -> review.commit != null).forEach(review -> review.commit = commit);
         }
         moveHead(pull, commit);
@@ -304,6 +307,13 @@ final class FakeGitHubState {
         if (lastPushed(pull.base).filter(base -> git.contains(base, commit)).isPresent()) {
             close(pull, Optional.empty());
         }
+    }
+
+    /** True for a clean merge of the base branch. */
+    private boolean keepsDiff(Pull pull, String commit) {
+        String since = HEADS + pull.base + "...";
+        return git.git("rev-parse", commit + "^@").lines().count() > 1
+                && git.git("diff", since + pull.commit).equals(git.git("diff", since + commit));
     }
 
     private Optional<String> lastPushed(String branch) {

@@ -5,10 +5,8 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
@@ -19,7 +17,6 @@ import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.round.RoundReviews;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.ForgePoller;
@@ -175,15 +172,16 @@ final class ReviewReader {
         PullRequestSource source = context.change().getSpec().source.pullRequest;
         if (source != null) {
             poller.watch(context.change(), forge.source(), source.number);
-            Optional<RuntimeException> obstacle = new SourcePullRequestCheck(context, forge, changes)
-                    .obstacle(forge.get(source.number).orElseThrow(() -> ended(source.number)));
+            Forge.PullRequest origin = forge.get(source.number).orElseThrow(() -> ended(source.number));
+            Optional<RuntimeException> obstacle = new SourcePullRequestCheck(context, forge, changes).obstacle(origin);
             // The forge may be lagging, and no activity announces that it has caught up.
             obstacle.ifPresent(any -> forge.forget(source.number));
             if (obstacle.isPresent() || !context.settings().countsReviews()) {
                 return new Reading(RoundReviews.recorded(context, plan), obstacle);
             }
             if (source.number == number) {
-                return new Reading(bound(context, reviews.get(), plan), Optional.empty());
+                return new Reading(
+                        new ReviewBinding(context, changes, forge, origin).bind(reviews.get(), plan), Optional.empty());
             }
         }
         String head = Objects.requireNonNullElse(
@@ -197,47 +195,8 @@ final class ReviewReader {
                     + ", so its reviews are not counted; change its target branch back, or withdraw the change");
         }
         return new Reading(
-                bound(context, reviews.get(), plan),
+                new ReviewBinding(context, changes, forge, pull).bind(reviews.get(), plan),
                 pull.state() == PullRequestState.Open ? Optional.empty() : Optional.of(ended(number)));
-    }
-
-    /** A review that is for the current plan gets the round's preview as its commit, which is what the ledger records. */
-    private RoundReviews bound(ChangeContext context, List<ForgeReview> submitted, InfrastructurePlan plan) {
-        PlanHeads heads = new PlanHeads(context, changes);
-        String preview = context.change().getStatus().plan.head;
-        List<ForgeReview> reviews = ForgeReview.latest(submitted).stream()
-                .map(review -> (review.decision() == Decision.APPROVE
-                                ? context.settings()
-                                                .roster()
-                                                .holderOf(review.account())
-                                                .isPresent()
-                                        && heads.showedPlan(review.commit(), review.submitted())
-                                : heads.hasEdits(review.commit()) && !rejectedAnotherRound(context, review))
-                        ? new ForgeReview(
-                                review.account(),
-                                review.pullRequest(),
-                                review.id(),
-                                review.decision(),
-                                preview,
-                                review.submitted(),
-                                review.dismissed(),
-                                review.typed())
-                        : review)
-                .toList();
-        return RoundReviews.live(reviews, plan);
-    }
-
-    /** A head can serve several rounds. Its rejection ends one of them, or no overruling could start another. */
-    private static boolean rejectedAnotherRound(ChangeContext context, ForgeReview review) {
-        return context.history().proven().stream()
-                .anyMatch(entry -> entry.fact() instanceof ReviewWitnessed seen
-                        && seen.review().account().equals(review.account())
-                        && seen.review().pullRequest() == review.pullRequest()
-                        && seen.review().id() == review.id()
-                        && seen.poll().stack().equals(context.stack())
-                        && !(seen.poll().template().subject().uid().equals(context.uid())
-                                && seen.poll().template().round()
-                                        == context.change().getStatus().round));
     }
 
     private static Unavailable ended(long number) {
