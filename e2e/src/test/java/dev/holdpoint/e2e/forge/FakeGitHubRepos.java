@@ -44,6 +44,7 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
                 new Route("GET", REPO + "/commits/{ref}/status", "statuses:read", this::statuses),
                 new Route("POST", REPO + "/statuses/{sha}", "statuses:write", this::setStatus),
                 new Route("GET", REPO + "/commits/{ref}/check-runs", "checks:read", this::checkRuns),
+                new Route("GET", REPO + "/actions/runs", "actions:read", this::workflowRuns),
                 new Route("POST", REPO + "/check-runs", "checks:write", this::createRun),
                 new Route("PATCH", REPO + "/check-runs/{check_run_id}", "checks:write", this::updateRun));
     }
@@ -208,6 +209,16 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
             }
         }
         return Response.json(200, Map.of("total_count", latest.size(), "check_runs", latest.values()));
+    }
+
+    private Response workflowRuns(FakeGitHubCall call) {
+        List<ObjectNode> runs = state.workflowRuns.reversed().stream()
+                .filter(run -> call.query("head_sha", run.commit()).equals(run.commit()))
+                .map(run -> object().put("check_suite_id", run.suite())
+                        .put("workflow_id", run.workflow())
+                        .put("event", run.event()))
+                .toList();
+        return Response.json(200, Map.of("total_count", runs.size(), "workflow_runs", runs));
     }
 
     private Response createRun(FakeGitHubCall call) {

@@ -7,6 +7,7 @@ import dev.holdpoint.ports.Forge.CommitStatus.State;
 import dev.holdpoint.ports.Forge.MergeResult;
 import dev.holdpoint.ports.Forge.UnmetRule;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,6 +122,61 @@ class GitHubMergeTest extends MergeContract {
         assertThat(unmet()).isEmpty();
         finish(4, "cancelled");
         assertThat(unmet()).extracting(UnmetRule::kind).containsExactly(UnmetRule.Kind.CHECK_FAILED);
+    }
+
+    @Test
+    void a_newer_run_of_the_same_workflow_and_event_supersedes_a_failure() {
+        hosted.protect(new HostedRepository.Protection(List.of("ci/test"), 0, false, false, false));
+        runWorkflow(7, "pull_request", "failure");
+        runWorkflow(7, "push", "success");
+        runWorkflow(8, "pull_request", "success");
+        assertThat(unmet()).extracting(UnmetRule::text).containsExactly("the required check \"ci/test\" failed");
+
+        runWorkflow(7, "pull_request", "success");
+        assertThat(unmet()).isEmpty();
+
+        github().github.apps.install("attestor", Set.of("contents:write", "pull_requests:read", "checks:read"));
+        assertThat(hosted.forge("attestor").unmetRules(pull()))
+                .singleElement()
+                .asString()
+                .contains("failed in an earlier run", "Actions: read");
+    }
+
+    @Test
+    void a_waiting_pull_request_is_queried_rarely_but_after_activity_and_before_it_passes() {
+        github().state.classic =
+                Map.of("requiredApprovingReviewCount", 1, "requiredStatusCheckContexts", List.of("ci/test"));
+        hosted.check(head, "ci/test", State.PENDING);
+        assertThat(queriesWhileWaiting(20)).isLessThan(8);
+
+        hosted.review("carl", number, HostedRepository.ReviewAction.APPROVE);
+        assertThat(unmet()).extracting(UnmetRule::kind).containsExactly(UnmetRule.Kind.CHECK_PENDING);
+        assertThat(queriesWhileWaiting(5)).isLessThan(4);
+
+        // A lost right is no activity on the pull request.
+        github().state.collaborators.remove(github().server.account("carl"));
+        hosted.check(head, "ci/test", State.SUCCESS);
+        assertThat(unmet()).extracting(UnmetRule::kind).containsExactly(UnmetRule.Kind.REVIEWS);
+    }
+
+    private long queriesWhileWaiting(int reads) {
+        Forge.PullRequest pull = pull();
+        int before = hosted.requests().size();
+        for (int read = 0; read < reads; read++) {
+            hosted.advance(Duration.ofSeconds(10));
+            attestor.unmetRules(pull);
+            attestor.unmetSignatures(pull, false, any -> false);
+        }
+        return hosted.requests().stream()
+                .skip(before)
+                .filter(it -> it.endsWith("/graphql"))
+                .count();
+    }
+
+    private void runWorkflow(long workflow, String event, String conclusion) {
+        int suite = github().state.workflowRuns.size() + 1;
+        github().state.workflowRuns.add(new FakeGitHubState.WorkflowRun(suite, head, workflow, event));
+        finish(suite, conclusion);
     }
 
     private void finish(int workflowRun, String conclusion) {

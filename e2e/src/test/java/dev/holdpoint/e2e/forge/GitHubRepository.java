@@ -32,12 +32,12 @@ import java.util.stream.Stream;
 
 /** A repository on the fake GitHub. The operator and the attestor have exactly the permissions that docs/install/forges.md lists. */
 final class GitHubRepository implements HostedRepository {
-    private static final Set<String> OPERATOR_APP =
-            Set.of("contents:write", "pull_requests:write", "checks:write", "statuses:write", "issues:write");
+    private static final Set<String> OPERATOR_APP = Set.of(
+            "contents:write", "pull_requests:write", "checks:write", "statuses:write", "issues:write", "actions:read");
     private static final Set<String> OPERATOR_TOKEN =
             Set.of("contents:write", "pull_requests:write", "statuses:write", "issues:write");
     private static final Set<String> ATTESTOR_APP =
-            Set.of("contents:write", "pull_requests:read", "checks:read", "statuses:read");
+            Set.of("contents:write", "pull_requests:read", "checks:read", "statuses:read", "actions:read");
     private static final Set<String> ATTESTOR_TOKEN = Set.of("contents:write", "pull_requests:read", "statuses:read");
 
     /** The time that a person needs for one action. */

@@ -30,6 +30,8 @@ final class GitHubApi {
     /** The API path of the repository. */
     final String repo;
 
+    final GitHubQueryCache waiting;
+
     private final Supplier<GitHubCredential> credential;
     private final RestClient client;
     private final RestClient graphQl;
@@ -45,6 +47,7 @@ final class GitHubApi {
         this.repo = "/repos/" + address.path();
         this.credential = credential;
         this.clock = clock;
+        this.waiting = new GitHubQueryCache(clock);
         this.address = address;
         Supplier<String> token = () -> credential.get().token();
         String permissions = "check that the role's App or token is valid, has access to " + address.path()

@@ -51,7 +51,9 @@ record GitHubGraphQl(JsonNode pull) {
     /** Whether the base branch has a classic protection rule with this option. */
     static boolean hasClassic(GitHubApi api, GitHubBranch base, Forge.PullRequest pull, String option) {
         return base.hasClassic()
-                && read(api, pull.number())
+                && api.waiting
+                        .stored(pull.number())
+                        .or(() -> read(api, pull.number()))
                         .filter(it -> it.classic(option).asBoolean())
                         .isPresent();
     }

@@ -5,10 +5,7 @@ import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forge.UnmetRule;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -22,19 +19,23 @@ record GitHubRules(GitHubApi api) {
             UnmetRule.Kind.UNKNOWN,
             "the required reviews cannot be read; give the attestor the permissions Pull requests: read and Contents: read");
 
-    private static final Set<String> PASSED = Set.of("success", "neutral", "skipped");
-
     List<UnmetRule> unmet(Forge.PullRequest pull) {
         Supplier<JsonNode> current = Concurrently.start(
                 () -> api.get(api.repo + "/pulls/" + pull.number()).body());
         GitHubBranch base = GitHubBranch.read(api, pull.base());
-        List<UnmetRule> unmet = new ArrayList<>(checks(base, pull.headCommit()));
+        List<UnmetRule> checks = new GitHubChecks(api, pull.headCommit()).unmet(base);
+        List<UnmetRule> unmet = new ArrayList<>(checks);
+        JsonNode now = current.get();
         if (base.hasClassic() || base.has("pull_request") || hasRejection(pull.number())) {
-            unmet.addAll(GitHubGraphQl.read(api, pull.number())
+            unmet.addAll(api.waiting
+                    .read(
+                            pull.number(),
+                            List.of(now.path("updated_at"), now.at("/head/sha"), base),
+                            facts -> waits(checks) || waits(reviews(base, facts)),
+                            () -> GitHubGraphQl.read(api, pull.number()))
                     .map(facts -> reviews(base, facts))
                     .orElse(List.of(UNREADABLE_REVIEWS)));
         }
-        JsonNode now = current.get();
         if (now.path("draft").asBoolean()) {
             unmet.add(UnmetRules.DRAFT);
         }
@@ -49,6 +50,17 @@ record GitHubRules(GitHubApi api) {
             unmet.add(UnmetRule.OTHER_HEAD);
         }
         return unmet;
+    }
+
+    /** A missing check does not hold every change, and resolving a thread does not update the pull request. */
+    private static boolean waits(List<UnmetRule> unmet) {
+        return unmet.stream()
+                .map(UnmetRule::kind)
+                .anyMatch(Set.of(
+                        UnmetRule.Kind.CHECK_PENDING,
+                        UnmetRule.Kind.CHECK_FAILED,
+                        UnmetRule.Kind.REVIEWS,
+                        UnmetRule.Kind.CHANGES_REQUESTED)::contains);
     }
 
     RequiredReviews requiredReviews(Forge.PullRequest pull) {
@@ -74,72 +86,6 @@ record GitHubRules(GitHubApi api) {
         return JsonFields.number(
                         api.get(api.repo + "/compare/" + range + "?per_page=1").body(), "/behind_by")
                 > 0;
-    }
-
-    private List<UnmetRule> checks(GitHubBranch base, String commit) {
-        List<GitHubBranch.Check> required = base.requiredChecks().stream()
-                .filter(check -> !check.name().equals(Forge.STATUS_NAME))
-                .toList();
-        if (required.isEmpty()) {
-            return List.of();
-        }
-        String path = api.repo + "/commits/" + commit;
-        Optional<List<JsonNode>> runs = api.allIfReadable(path + "/check-runs", "/check_runs");
-        Optional<List<JsonNode>> statuses = api.allIfReadable(path + "/status", "/statuses");
-        return required.stream()
-                .flatMap(check -> check(check, runs, statuses).stream())
-                .distinct()
-                .toList();
-    }
-
-    /** If a check run and a status have the same name, both must pass. */
-    private static Optional<UnmetRule> check(
-            GitHubBranch.Check check, Optional<List<JsonNode>> runs, Optional<List<JsonNode>> statuses) {
-        List<String> states = new ArrayList<>(results(check, runs.orElse(List.of())));
-        statuses.orElse(List.of()).stream()
-                .filter(status -> status.path("context").asText().equalsIgnoreCase(check.name()))
-                .forEach(status -> states.add(JsonFields.text(status, "/state")));
-        if (states.isEmpty() && (runs.isEmpty() || statuses.isEmpty())) {
-            return Optional.of(UnmetRules.unreadable(
-                    check.name(),
-                    runs.isEmpty()
-                            ? "give the attestor the permission Checks: read, which a fine-grained token cannot have"
-                            : "give the attestor the permission Commit statuses: read"));
-        }
-        if (states.isEmpty()) {
-            return Optional.of(UnmetRules.missing(check.name()));
-        }
-        states.removeAll(PASSED);
-        if (states.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                states.stream().allMatch("pending"::equals)
-                        ? UnmetRules.pending(check.name())
-                        : UnmetRules.failed(check.name()));
-    }
-
-    /**
-     * Each workflow run has a check suite, and counts with its latest attempt. A run that was cancelled in favour of a later one does
-     * not count.
-     */
-    private static List<String> results(GitHubBranch.Check check, List<JsonNode> runs) {
-        List<JsonNode> newestFirst = runs.stream()
-                .filter(run -> run.path("name").asText().equals(check.name()))
-                .filter(run -> check.app() == 0 || run.at("/app/id").asLong() == check.app())
-                .sorted(Comparator.comparingLong(run -> -JsonFields.number(run, "/id")))
-                .toList();
-        Set<Long> suites = new HashSet<>();
-        List<String> results = new ArrayList<>();
-        for (JsonNode run : newestFirst) {
-            String result = run.path("status").asText().equals("completed")
-                    ? run.path("conclusion").asText()
-                    : "pending";
-            if (suites.add(run.at("/check_suite/id").asLong()) && (results.isEmpty() || !result.equals("cancelled"))) {
-                results.add(result);
-            }
-        }
-        return results;
     }
 
     private boolean hasRejection(long number) {
