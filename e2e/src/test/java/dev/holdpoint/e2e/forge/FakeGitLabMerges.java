@@ -5,7 +5,9 @@ import static dev.holdpoint.e2e.forge.FakeGitLab.error;
 import dev.holdpoint.e2e.forge.FakeGitLab.Call;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The merge checks of {@link FakeGitLab}, and its merge endpoint. */
@@ -81,7 +83,9 @@ final class FakeGitLabMerges {
             return Optional.of(error(409, "SHA does not match HEAD of source branch: " + head));
         }
         boolean squash = call.field("squash").equals(Optional.of("true"));
-        if (project.squashOption.equals(squash ? "never" : "always")) {
+        if (project.squashOption.equals(squash ? "never" : "always")
+                || (squash && breaksPushRule(call.field("squash_commit_message")))
+                || (!project.mergeMethod.equals("ff") && breaksPushRule(call.field("merge_commit_message")))) {
             return Optional.of(error(422, "Branch cannot be merged"));
         }
         String commit = head;
@@ -99,5 +103,11 @@ final class FakeGitLabMerges {
         project.setState(request, "merged");
         project.push(call.account(), request.target, commit);
         return Optional.empty();
+    }
+
+    private boolean breaksPushRule(Optional<String> message) {
+        return !Pattern.compile(Objects.toString(project.pushRule.get("commit_message_regex"), ""), Pattern.MULTILINE)
+                .matcher(message.orElse(""))
+                .find();
     }
 }

@@ -257,4 +257,14 @@ class GitHubAuditTest extends OnForge {
                     assertThat(problem.remedy()).contains("paid plan");
                 });
     }
+
+    @Test
+    void the_message_of_a_merge_is_tested() {
+        spec.merge = MergeMode.PullRequest;
+        rule("main", "commit_message_pattern", Map.of("operator", "starts_with", "pattern", "INFRA-"));
+
+        assertThat(audit("operator", OPERATOR))
+                .contains(
+                        "warning: a merge can be refused after the apply (commit_message_pattern refuses \"Title (#1)\")");
+    }
 }

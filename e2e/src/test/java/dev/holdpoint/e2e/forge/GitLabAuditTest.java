@@ -181,4 +181,13 @@ class GitLabAuditTest extends OnGitLab {
                 "warning: GitLab 18.2.1-ee may not tell when an approval was given",
                 "fatal: a push rule refuses");
     }
+
+    @Test
+    void the_message_of_a_merge_is_tested() {
+        project.pushRule.put("commit_message_regex", "^(Change|Review) ");
+        assertProblems(operator());
+
+        spec.merge = MergeMode.PullRequest;
+        assertProblems(operator(), "fatal: the push rule commit_message_regex refuses \"Title (!1)\"");
+    }
 }

@@ -77,6 +77,9 @@ final class GitHubBranchAudit {
                                     Set.of("creation", "deletion", "non_fast_forward"))
                             .stream())
                     .forEach(problems::add);
+            if (MergeProblems.forgeMerges(spec)) {
+                problems.addAll(pushes.mergeMessage(onBase.rules(), style));
+            }
             problems.addAll(pushes.tags());
             baseProtection(onBase);
             reviewers(onBase);

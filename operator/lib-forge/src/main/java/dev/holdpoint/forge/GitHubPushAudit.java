@@ -1,6 +1,7 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,6 +71,19 @@ record GitHubPushAudit(GitHubApi api, GitHubRulesets rulesets) {
                                     + String.join(", ", it.getValue()) + ")",
                             BYPASS);
                 })
+                .toList();
+    }
+
+    /** The base branch's patterns also apply to the commit that GitHub writes for a merge. A real title may still match. */
+    List<Problem> mergeMessage(List<JsonNode> rules, CommitStyle style) {
+        return rules.stream()
+                .filter(rule -> GitHubRulesets.type(rule).equals("commit_message_pattern")
+                        && GitHubRulesets.bindsMerges(rulesets.of(rule)))
+                .flatMap(rule -> refused(rule, List.of(OwnPushes.mergeMessage(style, "#1"))).stream())
+                .map(cause -> new Problem(
+                        false,
+                        "a merge can be refused after the apply (" + cause + ")",
+                        "Set spec.commits.messagePrefix, as docs/install/forges.md#push-and-tag-rules describes."))
                 .toList();
     }
 

@@ -79,7 +79,7 @@ public final class GitLabAudit implements ForgeAudit {
         } else {
             checkAttestor(spec, problems);
         }
-        problems.addAll(new GitLabPushAudit(project).audit(account, style));
+        problems.addAll(new GitLabPushAudit(project).audit(account, spec, style));
         return problems;
     }
 

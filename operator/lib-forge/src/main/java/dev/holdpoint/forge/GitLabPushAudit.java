@@ -1,6 +1,7 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.ports.ForgeAudit.Problem;
@@ -25,7 +26,7 @@ record GitLabPushAudit(GitLabProject project) {
             Map.entry("member_check", "Check whether the commit author is a GitLab user"),
             Map.entry("reject_non_dco_commits", "Reject commits that aren't DCO certified"));
 
-    List<Problem> audit(Account account, CommitStyle style) {
+    List<Problem> audit(Account account, ForgeSpec spec, CommitStyle style) {
         // 404 on GitLab Free, which has no push rules.
         JsonNode rule =
                 project.api().get(project.path() + "/push_rule", 403, 404).body();
@@ -50,9 +51,13 @@ record GitLabPushAudit(GitLabProject project) {
                     "try `holdpoint pause` and `holdpoint resume` once; if GitLab refuses them, " + PAGE
                             + "clear Reject unsigned commits"));
         }
+        List<String> messages = new ArrayList<>(own.messages());
+        if (account == Account.OPERATOR && MergeProblems.forgeMerges(spec)) {
+            messages.add(OwnPushes.mergeMessage(style, "!1"));
+        }
         Stream.of(
-                        pattern(rule, "commit_message_regex", true, own.messages()),
-                        pattern(rule, "commit_message_negative_regex", false, own.messages()),
+                        pattern(rule, "commit_message_regex", true, messages),
+                        pattern(rule, "commit_message_negative_regex", false, messages),
                         pattern(rule, "author_email_regex", true, own.addresses()),
                         pattern(rule, "branch_name_regex", true, own.branches()))
                 .flatMap(Optional::stream)

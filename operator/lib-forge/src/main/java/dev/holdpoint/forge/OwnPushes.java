@@ -36,6 +36,12 @@ record OwnPushes(List<String> branches, List<String> addresses, List<String> mes
                                 prefix + "Review of namespace/change, round 1\n\nHoldpoint-Change-UID: 1"));
     }
 
+    /** An example of the message with which the forge merges a pull request, such as {@code #1}. */
+    static String mergeMessage(CommitStyle style, String reference) {
+        return style.prefix().map(it -> it + " ").orElse("") + "Title (" + reference
+                + ")\n\nHoldpoint-Change: namespace/change";
+    }
+
     /** The first text that a rule's regular expression refuses. A pattern that Java cannot read refuses none. */
     static Optional<String> refused(String regex, boolean mustMatch, List<String> texts) {
         try {
