@@ -136,7 +136,8 @@ abstract class BranchRulesContract extends OnTriggeredStack {
         assertThat(shop.status().nextActor).isEqualTo("holdpoint");
 
         haveWaited(Duration.ofMinutes(2));
-        assertHeld("select Update branch");
+        assertHeld("git merge origin/main");
+        assertThat(shop.status().message.contains("Update branch")).isEqualTo(hosted.type() != ForgeType.GitLab);
         assertThat(shop.status().nextActor).isEqualTo("approvers");
         hosted.updateBranch("ada", shop.number());
         awaitApproval();

@@ -36,7 +36,10 @@ record BranchRulesHold(Forges forges, Changes changes, Clock clock) implements A
 
     @Override
     public Optional<Outcome> check(AttestorObservation seen) {
-        return unmet(seen.context().orElseThrow(), false).outcome(seen.change().getStatus(), clock.instant());
+        ChangeContext context = seen.context().orElseThrow();
+        return unmet(context, false)
+                .outcome(
+                        context.settings().repository().getSpec(), seen.change().getStatus(), clock.instant());
     }
 
     /**
@@ -52,7 +55,8 @@ record BranchRulesHold(Forges forges, Changes changes, Clock clock) implements A
                 > seen.snapshot().order().orElseThrow();
         return blocking && wait.unmet().stream().anyMatch(rule -> rule.kind() != Kind.UNKNOWN)
                 ? Optional.of(Outcome.status(status -> giveWay(status, wait)))
-                : wait.outcome(seen.change().getStatus(), clock.instant());
+                : wait.outcome(
+                        context.settings().repository().getSpec(), seen.change().getStatus(), clock.instant());
     }
 
     private static void giveWay(ChangeStatus status, BranchWait wait) {

@@ -2,6 +2,8 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.BranchWaitStatus;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.ForgeType;
+import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge.UnmetRule;
@@ -38,7 +40,7 @@ record BranchWait(Optional<String> head, List<UnmetRule> unmet) {
     }
 
     /** Empty if all rules are met. */
-    Optional<Outcome> outcome(ChangeStatus before, Instant now) {
+    Optional<Outcome> outcome(RepositorySpec repository, ChangeStatus before, Instant now) {
         if (unmet.isEmpty()) {
             return Optional.empty();
         }
@@ -49,13 +51,21 @@ record BranchWait(Optional<String> head, List<UnmetRule> unmet) {
                 overdue.map(it -> it.update ? Actor.APPROVERS : Actor.PLATFORM).orElseGet(this::actor);
         String remedy = overdue.map(
                         it -> it.update
-                                ? "; Holdpoint has not been able to update the branch, so select Update branch on the pull request, or merge the base branch into it"
+                                ? "; Holdpoint has not been able to update the branch, so " + howToUpdate(repository)
                                 : "; after " + FOR_CHECK.toMinutes()
                                         + " minutes it is unlikely to start, so make it run for every pull request, or stop requiring it if its pipeline is retired")
                 .orElse("");
         return Optional.of(Outcome.awaits(
                         actor, HELD + causes() + remedy, now.plus(actor == Actor.HOLDPOINT ? WHILE_RUNNING : OTHERWISE))
                 .with(status -> status.branchWait = wait.orElse(null)));
+    }
+
+    /** GitLab's only button rebases, which counts as a push of edits. */
+    private static String howToUpdate(RepositorySpec repository) {
+        String merge = "run `git pull && git merge origin/" + repository.baseBranch + " && git push` on it";
+        return repository.forge.type == ForgeType.GitLab
+                ? merge + ", and do not select Rebase, which voids the approvals"
+                : "select Update branch on the pull request, or " + merge;
     }
 
     /** An update waits until no person has to act, or each merge would restart CI. A check may wait for one that is running. */

@@ -2,6 +2,7 @@ package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
+import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
@@ -11,7 +12,9 @@ import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
+import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.PermissionText;
@@ -130,7 +133,21 @@ final class PullRequestDisplay {
             return "To plan again from the state as it is now, comment `/holdpoint plan`"
                     + (PlanHeads.isOnSource(change) || !ordinary ? "." : " on the original pull request.");
         }
-        return undoneChanges(status);
+        return (undoneChanges(status) + " " + rebaseWarning(context)).strip();
+    }
+
+    /** GitLab offers Rebase for an outdated branch, and a rebase is a push of edits. A group warns once. */
+    private static String rebaseWarning(ChangeContext context) {
+        InfrastructureChange change = context.change();
+        boolean applies = change.getStatus().phase == Phase.AwaitingApproval
+                && !PlanHeads.isMaintained(change)
+                && context.settings().repository().getSpec().forge.type == ForgeType.GitLab
+                && MergeRules.forgeMerges(context)
+                && (!ChangeGroup.isMember(change)
+                        || ChangeGroup.stacksOf(change).getFirst().equals(ChangeGroup.stack(change)));
+        return applies
+                ? "Reviewers, do not select **Rebase**: it voids all approvals and bars you from approving. If the branch must be up to date, Holdpoint updates it after the approval."
+                : "";
     }
 
     /** Links the pull requests whose partial apply this plan undoes. A review is derived without the forge, so it has only their numbers. */
