@@ -8,6 +8,7 @@ import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import dev.holdpoint.e2e.forge.FakeGitLab.Call;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import dev.holdpoint.ports.Forge;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,11 +41,19 @@ final class FakeGitLabPipelines {
     private final TreeMap<Long, Run> pipelines = new TreeMap<>();
 
     /** @param head differs from {@code sha} in a merged results pipeline */
-    record Run(long id, String sha, String head, String ref, String source) {}
+    record Run(long id, String sha, String head, String ref, String source, Instant created) {}
 
     private final List<Job> jobs = new ArrayList<>();
 
-    record Job(long id, long pipeline, Account author, String name, String state, String description, String link) {}
+    record Job(
+            long id,
+            long pipeline,
+            Account author,
+            String name,
+            String state,
+            String description,
+            String link,
+            Instant updated) {}
 
     FakeGitLabPipelines(FakeGitLab gitlab) {
         this.gitlab = gitlab;
@@ -53,6 +62,11 @@ final class FakeGitLabPipelines {
 
     void addRoutes() {
         gitlab.route("POST " + PROJECT + "/statuses/([0-9a-f]+)", CommitStatus.class, this::create);
+        gitlab.route("POST " + PROJECT + "/pipelines/([0-9]+)/retry", Pipeline.class, call -> {
+            Run run = pipelines.get(Long.valueOf(call.part(1)));
+            move(run, Set.of("failed", "canceled"), "pending");
+            return Response.json(201, json(run));
+        });
         gitlab.route(
                 "GET " + PROJECT + "/repository/commits/([0-9a-f]+)/statuses",
                 CommitStatus.class,
@@ -117,7 +131,21 @@ final class FakeGitLabPipelines {
             required.stream()
                     .filter(name -> !onChanges.contains(name) || editsFiles(request))
                     .forEach(name -> put(id, gitlab.server.account(HostedRepository.BOT), name, "pending", "", ""));
+            cancelRedundant(pipelines.get(id));
         }
+    }
+
+    /** A new pipeline cancels the ref's pipelines for earlier commits. All jobs here are interruptible. */
+    private void cancelRedundant(Run newest) {
+        pipelines.values().stream()
+                .filter(run -> run.ref().equals(newest.ref()) && !run.head().equals(newest.head()))
+                .forEach(run -> move(run, Set.of("pending", "running"), "canceled"));
+    }
+
+    private void move(Run run, Set<String> from, String to) {
+        jobs(run.id()).stream()
+                .filter(job -> required.contains(job.name()) && from.contains(job.state()))
+                .forEach(job -> put(run.id(), job.author(), job.name(), to, "", ""));
     }
 
     private boolean editsFiles(FakeMergeRequest request) {
@@ -140,7 +168,7 @@ final class FakeGitLabPipelines {
 
     long start(String sha, String head, String ref, String source) {
         long id = gitlab.project.nextId();
-        pipelines.put(id, new Run(id, sha, head, ref, source));
+        pipelines.put(id, new Run(id, sha, head, ref, source, gitlab.server.now()));
         return id;
     }
 
@@ -221,6 +249,8 @@ final class FakeGitLabPipelines {
                 run.ref(),
                 "source",
                 run.source(),
+                "created_at",
+                run.created().toString(),
                 "status",
                 status(run));
     }
@@ -276,7 +306,8 @@ final class FakeGitLabPipelines {
 
     private Job put(long pipeline, Account author, String name, String state, String description, String link) {
         jobs.removeIf(job -> job.pipeline() == pipeline && job.name().equals(name));
-        jobs.add(new Job(gitlab.project.nextId(), pipeline, author, name, state, description, link));
+        jobs.add(new Job(
+                gitlab.project.nextId(), pipeline, author, name, state, description, link, gitlab.server.now()));
         return jobs.getLast();
     }
 
@@ -296,6 +327,10 @@ final class FakeGitLabPipelines {
                 job.name(),
                 "status",
                 job.state(),
+                "finished_at",
+                Set.of("success", "failed", "canceled").contains(job.state())
+                        ? job.updated().toString()
+                        : null,
                 "description",
                 job.description(),
                 "target_url",

@@ -6,10 +6,13 @@ import dev.holdpoint.ports.Forge.CommitStatus.State;
 import dev.holdpoint.ports.Forge.MergeResult;
 import dev.holdpoint.ports.Forge.UnmetRule;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Branch rules and merges on the fake GitLab. */
 @InPodLane
@@ -68,5 +71,37 @@ class GitLabMergeTest extends MergeContract {
                 });
         hosted.check(edits, "scan", State.SUCCESS);
         assertThat(attestor.omittedChecks(pull(), List.of(edits))).isEmpty();
+    }
+
+    @Test
+    void a_push_rule_applies_to_the_message_of_a_merge() {
+        ((GitLabRepository) hosted).project.pushRule.put("commit_message_regex", "^INFRA-1 ");
+
+        assertThat(merge()).isInstanceOf(MergeResult.Refused.class);
+        assertThat(operator.merge(pull(), head, "INFRA-1 More", BODY, true)).isInstanceOf(MergeResult.Merged.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_omitted_job_is_retried_once_unless_a_person_cancelled_it(boolean byPerson) throws IOException {
+        FakeGitLabPipelines pipelines = ((GitLabRepository) hosted).gitlab.pipelines;
+        pipelines.onChanges = Set.of("scan");
+        hosted.protect(new HostedRepository.Protection(List.of("lint", "scan"), 0, false, false, false));
+        String edits = head;
+        pipelines.report(edits, "scan", byPerson ? "canceled" : "running");
+        hosted.advance(Duration.ofSeconds(5));
+        pushEmptyCommit();
+
+        operator.keepChecks(pull().at(edits), head);
+
+        assertThat(omittedAfterPoll(edits)).contains(byPerson ? "was cancelled" : "has not finished");
+        pipelines.report(edits, "scan", "canceled");
+        assertThat(omittedAfterPoll(edits)).contains("was cancelled");
+    }
+
+    private String omittedAfterPoll(String edits) {
+        hosted.advance(Duration.ofMinutes(1));
+        operator.keepStatuses();
+        return attestor.omittedChecks(pull(), List.of(edits)).toString();
     }
 }

@@ -35,6 +35,7 @@ public final class GitLabForge implements Forge {
     private final GitLabProject project;
     private final RestClient api;
     private final GitLabStatuses statuses;
+    private final GitLabRetries retries;
     private final GitLabActivity activity;
     private final GitLabPushes pushes;
 
@@ -43,6 +44,7 @@ public final class GitLabForge implements Forge {
         project = new GitLabProject(address, token, trust, clock);
         api = project.api();
         statuses = new GitLabStatuses(project, clock);
+        this.retries = new GitLabRetries(project, clock);
         activity = new GitLabActivity(project);
         pushes = new GitLabPushes(project);
     }
@@ -211,6 +213,12 @@ public final class GitLabForge implements Forge {
     @Override
     public void keepStatuses() {
         statuses.follow();
+        retries.follow();
+    }
+
+    @Override
+    public void keepChecks(PullRequest before, String pushed) {
+        retries.watch(before, pushed);
     }
 
     @Override

@@ -163,7 +163,8 @@ record GitLabRules(GitLabProject project) {
         boolean required = !job.path("allow_failure").asBoolean();
         return switch (JsonFields.text(job, "/status")) {
             case "success", "skipped" -> Optional.empty();
-            case "failed", "canceled" -> Optional.of(UnmetRules.failed(name)).filter(any -> required);
+            case "canceled" -> Optional.of(UnmetRules.cancelled(name)).filter(any -> required);
+            case "failed" -> Optional.of(UnmetRules.failed(name)).filter(any -> required);
             case "manual" -> Optional.of(UnmetRules.pending(name)).filter(any -> required);
             default -> Optional.of(UnmetRules.pending(name));
         };

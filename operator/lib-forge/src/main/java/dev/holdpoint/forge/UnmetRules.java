@@ -34,6 +34,10 @@ final class UnmetRules {
         return new UnmetRule(Kind.CHECK_FAILED, check(check) + " failed");
     }
 
+    static UnmetRule cancelled(String check) {
+        return new UnmetRule(Kind.CHECK_FAILED, check(check) + " was cancelled");
+    }
+
     static UnmetRule skipped(String check) {
         return new UnmetRule(Kind.CHECK_FAILED, check(check) + " was skipped after a failure");
     }

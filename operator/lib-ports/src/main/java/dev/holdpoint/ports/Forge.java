@@ -138,6 +138,9 @@ public interface Forge {
     /** Sets statuses again where the forge no longer shows them, or could not show them yet. Call it with each poll. */
     default void keepStatuses() {}
 
+    /** Holdpoint has pushed a commit without edits onto the head. If that cancels checks for good, {@link #keepStatuses} restarts them. */
+    default void keepChecks(PullRequest before, String pushed) {}
+
     /** Where the statuses are that {@link #keepStatuses} follows, as a short text for {@link #restoreStatuses}. Sends no request. */
     default String saveStatuses() {
         return "";

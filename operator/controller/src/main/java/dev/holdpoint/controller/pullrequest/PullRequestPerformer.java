@@ -114,7 +114,7 @@ final class PullRequestPerformer {
             case PUSH_PLAN_COMMIT ->
                 isOnChangeBranch()
                         ? Reply.DONE
-                        : pushed(once(
+                        : pushedNeutral(once(
                                 Pushed.class,
                                 List.of(action, head, context.settings().countsReviews()),
                                 () -> parts.neutralCommits()
@@ -123,7 +123,7 @@ final class PullRequestPerformer {
             case UPDATE_BRANCH ->
                 isOnChangeBranch()
                         ? new Reply.Denied("its branch has the review")
-                        : pushed(once(
+                        : pushedNeutral(once(
                                 Pushed.class,
                                 List.of(action, head),
                                 () -> parts.neutralCommits().mergeBase(context, pull(), head)));
@@ -320,6 +320,13 @@ final class PullRequestPerformer {
 
     private Reply status(Forge.PullRequest of, String commit, Forge.CommitStatus status) {
         return done(() -> parts.display().status(context, forge, of, commit, status));
+    }
+
+    private Reply pushedNeutral(Pushed pushed) {
+        if (!head.equals(pushed.head())) {
+            forge.keepChecks(pull().at(head), pushed.head());
+        }
+        return pushed(pushed);
     }
 
     private Reply pushed(Pushed pushed) {

@@ -196,6 +196,11 @@ public final class ObservedForge implements Forge {
     }
 
     @Override
+    public void keepChecks(PullRequest before, String pushed) {
+        source.keepChecks(before, pushed);
+    }
+
+    @Override
     public Activity activity(Optional<Instant> since) {
         return source.activity(since);
     }
