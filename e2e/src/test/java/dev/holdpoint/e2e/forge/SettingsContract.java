@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.admin.SettingsApproveCommand;
@@ -10,6 +11,7 @@ import dev.holdpoint.cli.admin.StackMoveCommand;
 import dev.holdpoint.cli.admin.StackRetireCommand;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.testing.Shop;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
@@ -37,16 +39,26 @@ abstract class SettingsContract extends OnSeveralStacks {
 
     @BeforeEach
     void optIn() throws IOException {
-        install(false, SettingsInGit::optIn);
+        install(false, document -> {
+            SettingsInGit.optIn(document);
+            adjust(document);
+        });
         settings = new SettingsInGit(shop.world);
         settings.merge(
                 "shop-prod.yaml", SettingsInGit.yaml(shop.world.shop.signed(shop.world.shop.stack(1), "ada", "ben")));
     }
 
+    /** Edits a document before it is signed. */
+    void adjust(HasMetadata document) {}
+
     /** Runs a command with this person's key, while the roles work. */
     private Cli run(String person, String typed, Function<UserSession, Object> command, String... words)
             throws Exception {
-        WorkingCopy clone = cloneAs(person);
+        return run(cloneAs(person), person, typed, command, words);
+    }
+
+    Cli run(WorkingCopy clone, String person, String typed, Function<UserSession, Object> command, String... words)
+            throws Exception {
         clone.git("config", "user.name", person);
         clone.git("config", "user.email", person + "@shop.example");
         // Not in the common pool, whose one thread the Kubernetes client needs on a small machine.
@@ -167,5 +179,21 @@ abstract class SettingsContract extends OnSeveralStacks {
 
         assertThat(awaitComment(hosted.pullRequests().getFirst(), "cannot come into force"))
                 .contains("is in both");
+    }
+
+    @Test
+    void a_required_review_is_named_and_the_last_signer_is_told_that_people_must_act() throws Exception {
+        hosted.protect(new HostedRepository.Protection(List.of(), 1, false, false, false));
+        run("ada", "y\n", StackRetireCommand::new, "dns");
+        number = hosted.pullRequests().getFirst();
+        assertThat(awaitComment(number, "1 more signature")).contains("requires 1 approving review");
+
+        Cli last = run("ben", "y\n", SettingsApproveCommand::new, String.valueOf(number), "--timeout", "1");
+
+        assertThat(last.exit()).as(last.output()).isEqualTo(3);
+        assertThat(last.output()).contains("not merged yet");
+        assertThat(awaitComment(number, "**Signed.**")).contains("requires 1 approving review");
+        approve("carl");
+        stacks.workUntil("the merge", () -> hosted.page(number).state() == PullRequestState.Merged);
     }
 }

@@ -90,18 +90,38 @@ public final class LedgerSettings {
 
     /** Returns once these versions are in force. */
     public void await(List<HasMetadata> versions, Duration limit) {
-        if (Pause.until(limit, () -> {
+        if (!comeIntoForce(versions, limit)) {
+            throw notInForce(limit);
+        }
+    }
+
+    /** Waits for the versions of a pull request. Returns false if they are not merged by then. */
+    boolean awaitMerged(List<HasMetadata> versions, Duration limit) {
+        boolean done = comeIntoForce(versions, limit);
+        if (!done && versions.stream().noneMatch(files(base())::isBehind)) {
+            throw notInForce(limit);
+        }
+        return done;
+    }
+
+    private boolean comeIntoForce(List<HasMetadata> versions, Duration limit) {
+        boolean done = Pause.until(limit, () -> {
                     refresh();
                     return Optional.of(inForce).filter(set -> versions.stream().allMatch(set::has));
                 })
-                .isEmpty()) {
-            throw new UserError(
-                    Exit.UNAVAILABLE,
-                    "signed, but not in force after " + limit.toSeconds()
-                            + " s. Holdpoint keeps trying. Its comment says what an open pull request needs; otherwise `holdpoint doctor` says why");
+                .isPresent();
+        if (done) {
+            // The ledger counts whole seconds, and a change must be opened later than its lift.
+            Pause.of(Duration.ofSeconds(1));
         }
-        // The ledger counts whole seconds, and a change must be opened later than its lift.
-        Pause.of(Duration.ofSeconds(1));
+        return done;
+    }
+
+    private static UserError notInForce(Duration limit) {
+        return new UserError(
+                Exit.UNAVAILABLE,
+                "signed, but not in force after " + limit.toSeconds()
+                        + " s. Holdpoint keeps trying; `holdpoint doctor` says why");
     }
 
     public ChangeRemote remote() {

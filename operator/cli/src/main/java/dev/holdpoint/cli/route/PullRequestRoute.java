@@ -213,7 +213,13 @@ public final class PullRequestRoute implements SettingsRoute {
             return false;
         }
         dialog.say("No signature is missing. Waiting for Holdpoint to merge it, under the branch's rules ...");
-        ledger.await(proposal.edits().stream().map(SettingsEdit::after).toList(), timeout);
+        if (!ledger.awaitMerged(
+                proposal.edits().stream().map(SettingsEdit::after).toList(), timeout)) {
+            dialog.say(
+                    "It is not merged yet. Holdpoint's comment says what it needs, such as a review or a check. To wait again, run:");
+            dialog.say("  holdpoint settings approve " + number);
+            return false;
+        }
         proposal.edits().forEach(edit -> dialog.say(edit.document().id() + " is in force."));
         return true;
     }

@@ -9,6 +9,7 @@ import dev.holdpoint.core.flow.pullrequest.IntakeStep;
 import dev.holdpoint.core.flow.pullrequest.Reply;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.Forge.UnmetRule;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Repository;
@@ -44,6 +45,8 @@ final class SettingsPullRequest {
     private final SettingsProposal proposal;
     private final List<String> problems = new ArrayList<>();
     private final boolean catchesUp;
+    private final LazyFact<List<UnmetRule>> unmet = new LazyFact<>(this::readRules);
+    private boolean merged;
 
     /** The head must be fetched, and share history with the base branch. */
     SettingsPullRequest(Discussion discussion) {
@@ -148,6 +151,23 @@ final class SettingsPullRequest {
                 new LazyFact<>(() -> MergeRules.isOutdated(context, discussion.forge(), discussion.pull())));
     }
 
+    /** The required reviews and checks that are unmet. The forge names any other obstacle when it refuses the merge. */
+    private List<UnmetRule> readRules() {
+        Set<UnmetRule.Kind> required = Set.of(
+                UnmetRule.Kind.REVIEWS,
+                UnmetRule.Kind.CHECK_FAILED,
+                UnmetRule.Kind.CHECK_PENDING,
+                UnmetRule.Kind.CHECK_MISSING);
+        try {
+            return discussion.forge().unmetRules(discussion.pull()).stream()
+                    .filter(rule -> required.contains(rule.kind()))
+                    .toList();
+        } catch (Stalled e) {
+            LOG.warn("pull-request={} rules not read: {}", discussion.pull().number(), e.getMessage());
+            return List.of();
+        }
+    }
+
     private Effect effect() {
         if (!problems.isEmpty()) {
             return Effect.INVALID;
@@ -167,16 +187,24 @@ final class SettingsPullRequest {
                 .toList();
         return new SettingsNotice(
                         summary.changes(), summary.looser(), values, problems, proposal.missing(), proposal.waits())
-                .text(discussion.pull().number(), step.automatic(), step.obstacle());
+                .text(
+                        discussion.pull().number(),
+                        step.automatic(),
+                        step.obstacle(),
+                        problems.isEmpty() && !merged
+                                ? unmet.get().stream().map(UnmetRule::text).toList()
+                                : List.of());
     }
 
     Reply merge() {
-        return PullRequestMerge.askForge(
+        Reply reply = PullRequestMerge.askForge(
                 context,
                 discussion.forge(),
                 discussion.pull(),
                 proposal.edits().stream()
                         .map(edit -> edit.document().id() + ", signed by " + String.join(", ", edit.signers()))
                         .collect(Collectors.joining("\n")));
+        merged = reply instanceof Reply.Done;
+        return reply;
     }
 }

@@ -33,14 +33,19 @@ public record SettingsNotice(
      *
      * @param automatic whether Holdpoint merges
      * @param obstacle why the forge has refused that; may be empty
+     * @param rules the base branch's unmet rules
      */
-    public String text(long number, boolean automatic, String obstacle) {
+    public String text(long number, boolean automatic, String obstacle, List<String> rules) {
         if (!problems.isEmpty()) {
             return MARKER + list("These settings cannot come into force", problems)
                     + "The settings in force stay as they are.\n";
         }
         String merge = (automatic ? "Holdpoint merges this pull request" : "A person merges this pull request")
                 + (missing.isEmpty() ? "." : " once it is signed.")
+                + (rules.isEmpty()
+                        ? ""
+                        : " It must also meet the branch rules. Unmet at its last update: "
+                                + MarkdownText.words(String.join("; ", rules), MAX_ITEM) + ".")
                 + (obstacle.isEmpty()
                         ? ""
                         : " The forge refuses that for now: " + MarkdownText.words(obstacle, MAX_ITEM));
@@ -57,7 +62,7 @@ public record SettingsNotice(
                 + (missing.isEmpty()
                         ? "**Signed.** "
                         : "**" + MarkdownText.words(String.join("; ", missing), MAX_ITEM)
-                                + ".** Clicking Approve does not count. Each signer runs this in a clone:\n\n"
+                                + ".** Clicking Approve is no signature. Each signer runs this in a clone:\n\n"
                                 + MarkdownText.command("holdpoint settings approve " + number) + "\n")
                 + merge
                 + (waits
