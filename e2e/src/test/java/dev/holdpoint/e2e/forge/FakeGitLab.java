@@ -114,6 +114,9 @@ final class FakeGitLab implements AutoCloseable {
         boolean reads = request.method().equals("GET");
         if (!token.scopes().contains("api")
                 && !(reads && token.scopes().contains("read_api"))
+                && !(reads
+                        && token.scopes().contains("read_user")
+                        && request.path().matches("/api/v4/users?(/.*)?"))
                 && !request.path().endsWith("/personal_access_tokens/self")) {
             return Response.json(403, object("error", "insufficient_scope"));
         }

@@ -94,14 +94,24 @@ public final class ForgeDirectory {
                         !repository.at("/permissions/push").asBoolean(true)));
     }
 
+    /** False if the forge refuses the token for {@link #user}, as GitLab does with one that is only for Git. */
+    public boolean mayLookUp(String login) {
+        int status = get(userPath(login)).status();
+        return status != 401 && status != 403;
+    }
+
+    private String userPath(String login) {
+        return (type == ForgeType.GitLab ? "/users?username=" : "/users/") + GitHubApi.encode(login);
+    }
+
     /** Empty if no user has this login. */
     public Optional<Profile> user(String login) {
-        String encoded = GitHubApi.encode(login);
+
         Optional<JsonNode> user = type == ForgeType.GitLab
-                ? found(get("/users?username=" + encoded))
+                ? found(get(userPath(login)))
                         .flatMap(rows -> rows.valueStream().findFirst())
                         .flatMap(row -> found(get("/users/" + JsonFields.number(row, "/id"))))
-                : found(get("/users/" + encoded));
+                : found(get(userPath(login)));
         return user.filter(it -> !it.path("type").asText().equals("Organization"))
                 .map(this::profile);
     }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -147,12 +148,7 @@ public final class RosterAddCommand extends DraftCommand {
         InitOptions options = new InitOptions();
         options.tokenFile = tokenFile;
         InitContext context = InitContext.of(options, dialog);
-        ForgeAddress address = ForgeAddress.of(ledger.inForce().repository());
-        ForgeDirectory forge = new ForgeDirectory(
-                repository.forge.type,
-                address,
-                token(context, ledger, dialog, address),
-                Optional.ofNullable(repository.caBundle).map(Trust::context));
+        ForgeDirectory forge = directory(context, ledger, dialog);
         Approver found = Approver.find(context, forge, login);
         PersonSpec person = roster.people.stream()
                 .filter(it -> it.forgeAccounts != null
@@ -177,15 +173,34 @@ public final class RosterAddCommand extends DraftCommand {
     }
 
     /** A token goes only to the forge of this clone. */
-    private String token(InitContext context, LedgerSettings ledger, Dialog dialog, ForgeAddress address) {
+    private ForgeDirectory directory(InitContext context, LedgerSettings ledger, Dialog dialog) {
+        ForgeAddress address = ForgeAddress.of(ledger.inForce().repository());
         if (!ChangeResolver.of(ledger.remote(), dialog.spec())
                 .isCloneOf(PullRequestName.normalized(address.forge() + "/" + address.path()))) {
             throw Dialog.wrong("this clone's remote is not on " + address.forge()
                     + ", so no token is sent there; use a clone of " + ledger.repository().url);
         }
-        return Optional.of(address)
+        RepositorySpec repository = ledger.repository();
+        Function<String, ForgeDirectory> withToken = token -> new ForgeDirectory(
+                repository.forge.type,
+                address,
+                token,
+                Optional.ofNullable(repository.caBundle).map(Trust::context));
+        Optional<ForgeDirectory> withGitLogin = Optional.of(address)
                 .filter(any -> tokenFile == null && !context.environment().containsKey("HOLDPOINT_TOKEN"))
                 .flatMap(it -> ledger.remote().git().storedPassword(it.root() + "/" + it.path() + ".git"))
-                .orElseGet(() -> GitUsers.lookupToken(context));
+                .map(withToken);
+        if (withGitLogin.isPresent()) {
+            if (withGitLogin.get().mayLookUp(login)) {
+                return withGitLogin.get();
+            }
+            dialog.say("Your Git login may not look up users on " + address.forge() + ". That needs a token"
+                    + switch (repository.forge.type) {
+                        case GitLab -> " with the scope read_user.";
+                        case Gitea, Forgejo -> " with the scope read:user.";
+                        case GitHub -> ".";
+                    });
+        }
+        return withToken.apply(GitUsers.lookupToken(context));
     }
 }
