@@ -23,7 +23,7 @@ final class MergeProblems {
         return new Problem(
                 false,
                 "the operator may not push to " + base
-                        + ", so a person must merge the applied edits if their pull request has more than the forge may merge, as after a push during the apply",
+                        + ", so a person must merge a pull request with other edits that Holdpoint may not merge, and a partly applied one needs an extra pull request",
                 "nothing, if that is acceptable; otherwise " + remedy);
     }
 

@@ -9,6 +9,7 @@ import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Pause;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.Stalled;
@@ -34,9 +35,6 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 public final class ImportBatch {
     private static final Duration POLL = Duration.ofSeconds(2);
-
-    /** The most changes that one {@code approve} takes. */
-    private static final int PER_APPROVAL = 32;
 
     private final KubernetesClient client;
     private final StateClient cluster;
@@ -194,10 +192,10 @@ public final class ImportBatch {
         }
         say("");
         say("Each approver reads the reviews, then runs this in a clone:");
-        for (int from = 0; from < reviewed.size(); from += PER_APPROVAL) {
+        for (int from = 0; from < reviewed.size(); from += PlanGroup.MAX_STACKS) {
             say("  "
                     + ImportApproval.command(
-                            reviewed.subList(from, Math.min(reviewed.size(), from + PER_APPROVAL)),
+                            reviewed.subList(from, Math.min(reviewed.size(), from + PlanGroup.MAX_STACKS)),
                             request.checkout()));
         }
     }
