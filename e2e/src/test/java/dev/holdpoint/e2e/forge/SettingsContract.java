@@ -193,6 +193,7 @@ abstract class SettingsContract extends OnSeveralStacks {
         assertThat(last.exit()).as(last.output()).isEqualTo(3);
         assertThat(last.output()).contains("not merged yet");
         assertThat(awaitComment(number, "**Signed.**")).contains("requires 1 approving review");
+        assertThat(hosted.page(number).reviewers()).contains(hosted.id("ada"), hosted.id("ben"));
         approve("carl");
         stacks.workUntil("the merge", () -> hosted.page(number).state() == PullRequestState.Merged);
     }

@@ -74,6 +74,7 @@ record IntakePerformer(PullRequestDependencies parts, IntakeObserver seen) {
         switch (action) {
             case COMMENT_ON_ROOTS -> seen.edited.get().orElseThrow().roots().comment();
             case ANSWER_COMMANDS -> parts.commands().answer(seen.commands.get());
+            case REQUEST_REVIEWS -> parts.reviewers().requestFromSigners(context, seen.discussion.forge(), pull);
             case COMPLETE_GROUP -> planner().createMissing();
             // The group is read again, because the step before may have completed it.
             case MARK_READY ->

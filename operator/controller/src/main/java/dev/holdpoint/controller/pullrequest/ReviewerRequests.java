@@ -7,6 +7,7 @@ import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.approval.Person;
+import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.BoundedCache;
@@ -103,5 +104,31 @@ final class ReviewerRequests {
                 .filter(person -> !status.plan.barred.contains(person.name()))
                 .filter(person -> person.mayVoteOn(stack) && tier.compareTo(person.maxTier()) <= 0)
                 .toList();
+    }
+
+    /** Asks the settings signers once for each head. A request can void an approval, so nobody with a standing review gets one. */
+    void requestFromSigners(ChangeContext context, Forge forge, Forge.PullRequest pull) {
+        String request = pull.url() + " " + pull.headCommit();
+        if (sent.get(request).isPresent()) {
+            return;
+        }
+        Set<ForgeAccount> done = ForgeReview.latest(forge.reviews(pull.number())).stream()
+                .filter(review -> !review.dismissed())
+                .map(ForgeReview::account)
+                .collect(Collectors.toSet());
+        Roster roster = context.settings().roster();
+        forge.requestReviews(
+                pull.number(),
+                roster.content().settingsSigners().stream()
+                        .sorted()
+                        .flatMap(name -> roster.person(name).stream())
+                        .flatMap(person -> person.forgeAccounts().stream())
+                        .filter(it ->
+                                it.forge().equals(forge.address()) && it.id() != pull.author() && !done.contains(it))
+                        .map(ForgeAccount::id)
+                        .limit(MAX_REVIEWERS)
+                        .toList(),
+                Optional.empty());
+        sent.put(request, true);
     }
 }

@@ -148,7 +148,9 @@ final class SettingsPullRequest {
                 effect(),
                 proposal.missing().isEmpty(),
                 discussion.pull().head().isEmpty(),
-                new LazyFact<>(() -> MergeRules.isOutdated(context, discussion.forge(), discussion.pull())));
+                new LazyFact<>(() -> MergeRules.isOutdated(context, discussion.forge(), discussion.pull())),
+                new LazyFact<>(() -> unmet.get().stream().anyMatch(rule -> rule.kind() == UnmetRule.Kind.REVIEWS)),
+                new LazyFact<>(() -> unmet.get().stream().anyMatch(rule -> rule.kind() != UnmetRule.Kind.REVIEWS)));
     }
 
     /** The required reviews and checks that are unmet. The forge names any other obstacle when it refuses the merge. */

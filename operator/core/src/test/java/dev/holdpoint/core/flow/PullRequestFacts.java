@@ -111,7 +111,12 @@ record PullRequestFacts(Map<String, String> facts) {
             case "other" -> new Edits.OtherStack("dns");
             case "settings" ->
                 new Edits.Settings(
-                        value("effect", Edits.Settings.Effect.AT_ONCE), is("signed"), is("fork"), lazy("outdated"));
+                        value("effect", Edits.Settings.Effect.AT_ONCE),
+                        is("signed"),
+                        is("fork"),
+                        lazy("outdated"),
+                        lazy("unreviewed"),
+                        lazy("unchecked"));
             case "removed" -> new Edits.RemovedRoot();
             case "root" -> new Edits.NewRoot();
             case "none" -> new Edits.NoStack(is("history"), is("review"));

@@ -85,8 +85,17 @@ public record IntakeSnapshot(
          * @param signed whether no signature is missing
          * @param fork whether the branch is in another repository
          * @param outdated whether the base branch must first be merged into it
+         * @param lacksReviews whether the base branch requires further reviews
+         * @param lacksChecks whether a required check has not passed
          */
-        record Settings(Effect effect, boolean signed, boolean fork, LazyFact<Boolean> outdated) implements Edits {
+        record Settings(
+                Effect effect,
+                boolean signed,
+                boolean fork,
+                LazyFact<Boolean> outdated,
+                LazyFact<Boolean> lacksReviews,
+                LazyFact<Boolean> lacksChecks)
+                implements Edits {
             /** The effect of a merge on the settings in force. */
             public enum Effect {
                 INVALID,

@@ -7,6 +7,8 @@ public sealed interface IntakeStep {
         /** Say how to add, move or retire stacks, if root modules are added or removed. */
         COMMENT_ON_ROOTS,
         ANSWER_COMMANDS,
+        /** Ask the settings signers for the reviews that the base branch requires. */
+        REQUEST_REVIEWS,
         UPDATE_BRANCH,
         MERGE,
         DELETE_BRANCH,

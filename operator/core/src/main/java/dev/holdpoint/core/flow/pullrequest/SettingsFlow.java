@@ -19,6 +19,7 @@ record SettingsFlow(IntakeSnapshot seen, IntakeSnapshot.Edits.Settings settings,
                     .end(DONE);
         }
         return steps.take(new SetStatus(Status.SUCCESS, "No signature is missing"))
+                .takeIf(needsReviewers(), Action.REQUEST_REVIEWS)
                 .then(() -> isAutomatic() && !seen.draft() ? merge() : show("").end(DONE));
     }
 
@@ -30,12 +31,28 @@ record SettingsFlow(IntakeSnapshot seen, IntakeSnapshot.Edits.Settings settings,
                                 && seen.origin() instanceof IntakeSnapshot.Origin.SettingsDraft));
     }
 
+    /** Each signature is a push, which can dismiss reviews, so they are requested only after the last. */
+    private boolean needsReviewers() {
+        return !seen.draft()
+                && (isAutomatic() || settings.effect() == Effect.AFTER_A_DAY)
+                && settings.lacksReviews().get();
+    }
+
     private IntakeStep merge() {
         Action step = settings.outdated().get() ? Action.UPDATE_BRANCH : Action.MERGE;
+        if (step == Action.MERGE && settings.lacksChecks().get()) {
+            return show("").end(new IntakeStep.Again());
+        }
         return steps.ask(
                 step,
                 reply -> show(reply instanceof Reply.Denied(var why) ? why : "")
-                        .end(step == Action.MERGE && reply instanceof Reply.Done ? DONE : new IntakeStep.Again()));
+                        .end(step == Action.MERGE && isSettled(reply) ? DONE : new IntakeStep.Again()));
+    }
+
+    /** A review updates the pull request, so a merge that lacks one is not repeated until then. */
+    private boolean isSettled(Reply merge) {
+        return merge instanceof Reply.Done
+                || (merge instanceof Reply.Denied && settings.lacksReviews().get());
     }
 
     private Replies.Sequence<IntakeStep> show(String obstacle) {
