@@ -14,13 +14,17 @@ import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.e2e.forge.HostedRepository.Protection;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.branch.InputHistory;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -167,6 +171,7 @@ abstract class AppliedMergeContract extends OnTriggeredStack {
         settleUntil("the removal of the edit", () -> !git("rev-parse", branch).equals(edited));
         assertThat(hosted.status(edited)).isEmpty();
 
+        String base = git("rev-parse", "main");
         hosted.closePullRequest("dora", number + 1);
         awaitReviewRequest(number + 2);
         hosted.review("carl", number + 2, HostedRepository.ReviewAction.APPROVE);
@@ -174,6 +179,18 @@ abstract class AppliedMergeContract extends OnTriggeredStack {
 
         assertThat(git("show", "main:" + FILE)).isEqualTo("locals { more = 1 }");
         assertThat(git("log", "-1", "--format=%s", "main")).startsWith("INFRA-1 Applied edits: More memory");
+        shop.roles.attest();
+        ChangeContext context = shop.world.context(shop.roles.change());
+        assertThat(new InputHistory(
+                                context.repository(), context.settings().stack().getSpec(), context.baseHead())
+                        .since(
+                                new AppliedCommit(
+                                        base, Optional.empty(), context.refs().at(Repository.APPLIED)),
+                                context.history())
+                        .commits())
+                .as("another stack that uses the file finds the change, and so all its authors")
+                .extracting(UnappliedCommits.Commit::id)
+                .containsExactly(shop.status().branch.changeCommit);
         assertThat(shop.page().state()).isEqualTo(PullRequestState.Open);
     }
 

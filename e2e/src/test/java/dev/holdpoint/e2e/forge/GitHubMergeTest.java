@@ -128,6 +128,7 @@ class GitHubMergeTest extends MergeContract {
     void a_newer_run_of_the_same_workflow_and_event_supersedes_a_failure() {
         hosted.protect(new HostedRepository.Protection(List.of("ci/test"), 0, false, false, false));
         runWorkflow(7, "pull_request", "failure");
+        runWorkflow(7, "pull_request", "skipped");
         runWorkflow(7, "push", "success");
         runWorkflow(8, "pull_request", "success");
         assertThat(unmet()).extracting(UnmetRule::text).containsExactly("the required check \"ci/test\" failed");

@@ -92,7 +92,8 @@ record GitHubChecks(GitHubApi api, String commit) {
     }
 
     /**
-     * Editing a pull request can start a workflow again on the same commit, and GitHub then counts the newer run. Empty if that matters
+     * Editing a pull request can start a workflow again on the same commit, and GitHub then counts the newer run. A skipped job
+     * has tested nothing, so it replaces no result. Empty if that matters
      * and the credential may not read workflow runs.
      */
     private Optional<List<JsonNode>> withoutSuperseded(List<JsonNode> newestFirst) {
@@ -110,7 +111,9 @@ record GitHubChecks(GitHubApi api, String commit) {
                                     it.path("head_branch").asText())));
                     Set<Trigger> seen = new HashSet<>();
                     return newestFirst.stream()
-                            .filter(run -> !bySuite.containsKey(suite(run)) || seen.add(bySuite.get(suite(run))))
+                            .filter(run -> !bySuite.containsKey(suite(run))
+                                    || result(run).equals("skipped")
+                                    || seen.add(bySuite.get(suite(run))))
                             .toList();
                 });
     }

@@ -9,6 +9,7 @@ import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.ports.Repository;
+import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
@@ -93,9 +94,19 @@ public final class InputHistory {
      * an agent's change names the operator's account as its author.
      */
     private List<String> unsquashed(String commit, AppliedCommit last, History ledger) {
+        byte[] raw = repository.commit(commit);
+        // The commit of an extra pull request is such a squash too, and a merge commit keeps it.
+        List<String> named = CommitText.trailers(raw, ChangeMessage.BRANCH).isEmpty()
+                ? List.of()
+                : CommitText.trailers(raw, ChangeMessage.UID);
         List<String> changes = ledger.proven().stream()
                 .flatMap(entry -> entry.fact() instanceof ChangeEnded ended
-                                && ended.mergeCommit().equals(Optional.of(commit))
+                                && ended.mergeCommit()
+                                        .filter(merge -> merge.equals(commit)
+                                                || (named.contains(
+                                                                ended.subject().uid())
+                                                        && broughtIn(merge, commit)))
+                                        .isPresent()
                         ? ended.order().stream()
                         : Stream.empty())
                 .flatMap(order -> ledger.approval(order.place()).stream())
@@ -116,6 +127,11 @@ public final class InputHistory {
                     .forEach(unexplained::remove);
         }
         return unexplained.isEmpty() ? changes : List.of(commit);
+    }
+
+    private boolean broughtIn(String merge, String commit) {
+        return repository.contains(merge, commit)
+                && !repository.contains(parents(merge).getFirst(), commit);
     }
 
     private final class Walk {

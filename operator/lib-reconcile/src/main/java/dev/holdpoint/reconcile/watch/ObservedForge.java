@@ -13,9 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.eclipse.jgit.merge.MergeResult;
-import org.gitlab4j.api.models.CommitStatus;
-import org.gitlab4j.api.models.Label;
 
 /**
  * One observation of a forge's pull requests, for all their stacks. Each fact is read on first use, and again only after a failure, a

@@ -11,9 +11,21 @@ import java.util.stream.Collectors;
 record GroupPermissionText(List<StackSections.Stack> stacks) {
     /** @param limit the most characters */
     String section(int limit) {
-        String end =
-                MarkdownCut.fit(commands(), limit * 2 / 3, "The other commands appear when these stacks are allowed.")
-                        + PermissionText.closing(stacks.getFirst().change().getStatus());
+        // A command must not allow a stack whose capabilities were cut off.
+        int needed = commands().length()
+                + StackSections.shared(stacks, it -> PermissionText.capabilities(permission(it)))
+                        .length();
+        if (stacks.size() > 1 && needed > limit / 2) {
+            String more = "\nThe commands for further stacks appear when these are allowed.\n";
+            String fewer = new GroupPermissionText(stacks.subList(0, stacks.size() / 2)).section(limit - more.length());
+            return fewer.endsWith(more) ? fewer : fewer + more;
+        }
+        String single = signed(true);
+        String end = commands()
+                + (single.isEmpty() || needed + single.length() > limit * 2 / 3
+                        ? ""
+                        : LimitedPage.details("Allow single stacks from a clone instead", single))
+                + PermissionText.closing(stacks.getFirst().change().getStatus());
         String start = StackSections.heading(stacks, "wait for permission")
                 + StackSections.shared(stacks, it -> it.state().details() + it.note())
                 + PermissionText.OPENING
@@ -46,10 +58,7 @@ record GroupPermissionText(List<StackSections.Stack> stacks) {
                                 + commits + "\n```\n")
                 + (tagOnly.isEmpty()
                         ? ""
-                        : "\nThese stacks need a signed tag. To allow their plans, run this in a clone:\n" + tagOnly)
-                + (commits.isEmpty()
-                        ? ""
-                        : LimitedPage.details("Allow single stacks from a clone instead", signed(true)));
+                        : "\nThese stacks need a signed tag. To allow their plans, run this in a clone:\n" + tagOnly);
     }
 
     private String signed(boolean byComment) {

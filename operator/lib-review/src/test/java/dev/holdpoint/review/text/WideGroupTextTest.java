@@ -156,4 +156,10 @@ class WideGroupTextTest {
                 .containsPattern("/holdpoint allow( [0-9]{40}){127}\n")
                 .containsSubsequence("need a signed tag", "--commit " + "0".repeat(40), "<details>");
     }
+
+    @Test
+    void a_full_comment_still_has_a_command_for_some_stacks_that_wait_for_permission() {
+        assertThat(comment(PlanGroup.MAX_STACKS, i -> i >= 80 ? "" : ROUTINE.replace("desired_count", "count" + i)))
+                .containsPattern("/holdpoint allow( [0-9]{40})+\n");
+    }
 }
