@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -227,7 +228,15 @@ class BusyDayTest extends OnBusyStacks {
                 }
             }
             work();
+            // Nobody approves the other stacks of a proposal that its requester must correct.
+            Set<String> returned = proposals.stream()
+                    .filter(it -> hasConflict(it) && "requester".equals(status(it).nextActor))
+                    .flatMap(it -> parts(it).stream())
+                    .filter(it -> "approvers".equals(it.getStatus().nextActor))
+                    .map(it -> it.getMetadata().getUid())
+                    .collect(Collectors.toSet());
             List<String> unsettled = stacks.changes().stream()
+                    .filter(it -> !returned.contains(it.getMetadata().getUid()))
                     .filter(it -> it.getStatus() == null
                             || !Set.of("nobody", "requester").contains(it.getStatus().nextActor))
                     .map(it -> it.getMetadata().getName() + ": "
