@@ -63,6 +63,11 @@ final class PendingRuns implements Runs {
                         attempts));
     }
 
+    /** As in a cluster, the attempts of an earlier process do not count as failures. */
+    void rolesRestarted() {
+        jobs.replaceAll((key, job) -> job.startedHere(List.of()));
+    }
+
     /** The Jobs that were started and not played, oldest first. */
     List<RunRequest> waiting() {
         return List.copyOf(waiting);

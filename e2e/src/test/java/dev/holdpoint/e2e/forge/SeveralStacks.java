@@ -143,6 +143,7 @@ final class SeveralStacks {
 
     /** Starts operator and attestor anew, with nothing in memory. */
     void restart() {
+        runs.rolesRestarted();
         batches = new QueuedBatches(world.ports().steady());
         controller = new ControllerWiring(dependencies("operator"), world.shop.key("ada"), concurrentPlans);
         RoleDependencies parts = dependencies("attestor");
