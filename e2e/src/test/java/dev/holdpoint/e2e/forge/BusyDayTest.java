@@ -101,7 +101,16 @@ class BusyDayTest extends OnBusyStacks {
         if (dice == 0) {
             story.add("restart");
             stacks.restart();
-            proposals.forEach(it -> it.restarted = true);
+            for (DayProposal proposal : proposals) {
+                proposal.restarted = true;
+                // An unrecorded approval of an ended round is kept only by the attestor that verified that round.
+                proposal.approved &= all(
+                        proposal,
+                        it -> it.line != null
+                                || (it.phase == Phase.AwaitingApproval
+                                        && it.round.equals(it.countedRound)
+                                        && it.outdatedSince == null));
+            }
         } else if ((dice < 5 || waiting.isEmpty()) && open.size() < MAX_OPEN) {
             proposals.add(propose(any(AGENTS), random.nextInt(RESOURCES), anyFiles()));
             story.add("propose " + proposals.getLast());
