@@ -81,7 +81,7 @@ public final class ChangeContextLoader {
         Repository repository = ports.repositories().apply(spec.get());
         LedgerReader ledger = ports.ledgers().apply(spec.get());
         Optional<Sha256> known = state.flatMap(LedgerHeads::of);
-        Refs last = repository.lastFetched();
+        Refs last = repository.isPolled() ? repository.lastFetched() : repository.fetch();
         Refs refs =
                 repository.isPolled() && (behind.test(last) || lacksEntry(ledger.read(last, Optional.empty()), state))
                         ? repository.fetch()
