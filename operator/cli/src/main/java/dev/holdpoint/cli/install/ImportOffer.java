@@ -65,7 +65,7 @@ record ImportOffer(
         }
         if (left.size() > 1) {
             out.println("Or import them together, with one approval from each person:");
-            out.println("  holdpoint state import --all" + Sentences.visible(clusterFlags));
+            out.println("  " + Sentences.visible("holdpoint state import --all" + clusterFlags));
         }
         out.flush();
         return exit;
