@@ -55,8 +55,10 @@ class ConcurrentChangesTest extends OnBusyStacks {
         awaitCounted(rejected);
         // The attestor sees the tag only after the revision has ended this change.
         DayProposal same = revise(rejected, true);
-        stacks.work();
         sign("ben", rejected, "reject");
+        stacks.work();
+        assertThat(status(rejected).phase).isEqualTo(Phase.Superseded);
+        assertThat(status(rejected).rejections).isNull();
         awaitCounted(same);
         click("carl", same, APPROVE);
         click("ben", same, APPROVE);
