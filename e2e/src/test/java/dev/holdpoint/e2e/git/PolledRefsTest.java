@@ -135,7 +135,15 @@ class PolledRefsTest {
         assertThat(repository.bring(seen, ref)).isEqualTo(new UntrustedRef.Here(second));
         assertThat(repository.file(second, FILE)).isPresent();
         push(ref, 1024);
-        assertThat(repository.holding(seen, ref, first)).isInstanceOf(UntrustedRef.Missing.class);
+        Refs polled = repository.fetch();
+        assertThat(polled.at(ref)).isEmpty();
+        assertThat(repository.holding(polled, ref, first))
+                .as("each poll follows it from then on")
+                .isInstanceOf(UntrustedRef.Missing.class);
+        String newest = push(ref, 1024);
+        assertThat(repository.holding(polled, ref, newest))
+                .as("a newer commit need not wait for a poll")
+                .isEqualTo(new UntrustedRef.Here(newest));
     }
 
     @Test
