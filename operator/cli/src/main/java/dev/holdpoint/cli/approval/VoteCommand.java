@@ -131,6 +131,9 @@ public final class VoteCommand implements Callable<Integer> {
         }
         String pushed =
                 new VoteTag(rounds, decision, typed).cast(signer, user.clock().instant(), this::note);
+        if (decision.equals("reject")) {
+            requireOpen(rounds, signer.remote());
+        }
         spec.commandLine().getOut().println(decision + " signed and pushed as " + pushed);
         return Exit.DONE;
     }
@@ -148,6 +151,16 @@ public final class VoteCommand implements Callable<Integer> {
         }
         all.stream().filter(it -> !planned.contains(it)).forEach(it -> note(it + " has no plan, and is left out."));
         return planned;
+    }
+
+    /** The requester may have revised the change while its review was being read. Nothing is recorded after a change's end. */
+    private void requireOpen(List<CombinedStatement.Section> rounds, ChangeRemote remote) {
+        if (remote.haveEnded(
+                rounds.stream().map(it -> it.statement().subject().uid()).toList())) {
+            throw new UserError(
+                    Exit.REFUSED,
+                    "the change has ended meanwhile, so this rejection may not count. If its pull request has a revision, reject that one");
+        }
     }
 
     private void note(String line) {

@@ -159,4 +159,12 @@ public record ChangeRemote(Clone local, String name) {
                 .map(entry -> git().bytes("show", entry.replaceFirst("\\.txt$", "/" + SettingsRecorded.TEXT)))
                 .flatMap(canonical -> new CanonicalSettings().roster(canonical).ok());
     }
+
+    /** Whether the ledger, fetched now, records the end of all changes with these UIDs. */
+    public boolean haveEnded(List<String> uids) {
+        return fetch(LedgerFolder.BRANCH.substring("refs/heads/".length()))
+                .flatMap(commit -> new LedgerInClone(local, commit).recent())
+                .filter(ledger -> uids.stream().allMatch(ledger::ended))
+                .isPresent();
+    }
 }
