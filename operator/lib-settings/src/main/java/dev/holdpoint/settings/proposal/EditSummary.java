@@ -76,6 +76,14 @@ public record EditSummary(List<String> changes, List<String> looser) {
                 default -> summary.document(edit, "policy");
             }
         }
+        List<String> added = proposal.edits().stream()
+                .filter(it -> it.before().isEmpty() && it.after() instanceof InfrastructureStack)
+                .map(SettingsEdit::name)
+                .toList();
+        if (!added.isEmpty()) {
+            summary.looser.add((added.size() == 1 ? "The stack " + added.getFirst() : "Each new stack")
+                    + " uses its providers, hosts and credentials before anyone approves a plan.");
+        }
         return summary;
     }
 
@@ -99,7 +107,7 @@ public record EditSummary(List<String> changes, List<String> looser) {
         String subject = "The stack " + edit.name();
         if (edit.before().isEmpty()) {
             changes.add(subject + " is new, at stage " + spec.stage + ", in " + folder(edit.is("path")) + ".");
-            looser.add(subject + " uses its providers, hosts and credentials before anyone approves a plan.");
+
             return;
         }
         if (edit.changes("path")) {

@@ -2,7 +2,6 @@ package dev.holdpoint.settings.proposal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -17,15 +16,25 @@ public final class FieldDifference {
     /** The fields that identify an item of a list. */
     private static final List<String> NAMES = List.of("name", "tier", "account", "address", "source", "kind");
 
-    private final List<String> lines = new ArrayList<>();
+    private final List<Line> lines = new ArrayList<>();
+
+    private record Line(String path, String text) {}
 
     private FieldDifference() {}
 
     /** Lines that start with + or -. They leave out only the version and the installation, and may contain any character of the document. */
     public static List<String> of(Optional<HasMetadata> before, HasMetadata after) {
+        return blocks(before, after).stream().flatMap(List::stream).toList();
+    }
+
+    /** The same lines, with those of one field or one item of a list together. */
+    static List<List<String>> blocks(Optional<HasMetadata> before, HasMetadata after) {
         FieldDifference difference = new FieldDifference();
         difference.compare("", before.map(FieldDifference::fields).orElse(MissingNode.getInstance()), fields(after));
-        return difference.lines;
+        Map<String, List<String>> blocks = new LinkedHashMap<>();
+        difference.lines.forEach(line -> blocks.computeIfAbsent(line.path().split("]", 2)[0], any -> new ArrayList<>())
+                .add(line.text()));
+        return List.copyOf(blocks.values());
     }
 
     private static JsonNode fields(HasMetadata object) {
@@ -63,7 +72,7 @@ public final class FieldDifference {
                 .filter(now::containsKey)
                 .toList()
                 .equals(now.keySet().stream().filter(old::containsKey).toList())) {
-            lines.add("+ " + path + " in the order " + now.keySet());
+            lines.add(new Line(path, "+ " + path + " in the order " + now.keySet()));
         }
     }
 
@@ -87,13 +96,7 @@ public final class FieldDifference {
         if (!value.isMissingNode()
                 && !(path.endsWith("[" + value.asText() + "].name")
                         && !value.asText().matches("[0-9]+"))) {
-            lines.add(sign + path + ": "
-                    + (path.endsWith(".publicKey")
-                            ? SshPublicKey.parseLine(value.asText())
-                                    .ok()
-                                    .map(SshPublicKey::fingerprint)
-                                    .orElse(value.toString())
-                            : value));
+            lines.add(new Line(path, sign + path + ": " + KeyMaterial.shown(path, value)));
         }
     }
 }
