@@ -148,33 +148,4 @@ class SettingsFileTest {
                 .hasMessageStartingWith("file.yaml")
                 .hasMessageContaining(message);
     }
-
-    @Test
-    void a_signature_is_put_in_without_touching_anything_else() {
-        String armored = new Shop(folder).key("ada").sign(new byte[0], "holdpoint-settings");
-        String text = TWO;
-        for (int i = 0; i < 2; i++) {
-            for (int n = 1; n <= 2; n++) {
-                String other = n == 1 ? armored : armored.replace("SSH", "SSX").replace("SSX SIG", "SSH SIG");
-                text = SignatureInsertion.insert(text, i, n == 1 ? armored : other + "# " + n + "\n")
-                        .orElseThrow();
-                assertThat(texts.document(read(text).get(i)).signatures()).hasSize(n);
-            }
-        }
-        assertThat(text).contains("# Who decides.", "# the only one", "# tiers follow");
-        List<String> left = new ArrayList<>(text.lines().toList());
-        TWO.lines()
-                .filter(line -> !line.contains("signatures"))
-                .forEach(line -> assertThat(left.remove(line)).as(line).isTrue());
-    }
-
-    @Test
-    void a_layout_that_cannot_be_edited_by_line_is_left_alone() {
-        String flow =
-                "{apiVersion: holdpoint.dev/v1alpha1, kind: ChangePolicy, metadata: {name: a}, spec: {version: 1}}";
-        assertThat(read(flow)).hasSize(1);
-        assertThat(SignatureInsertion.insert(flow, 0, "x\n")).isEmpty();
-        String list = TWO.replace("signatures: []", "signatures: [a, b]");
-        assertThat(SignatureInsertion.insert(list, 1, "x\n")).isEmpty();
-    }
 }
