@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.cli.settings.SettingsSignCommand;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Parsed;
@@ -48,7 +48,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code holdpoint init} against a real Gitea, with real Git and ssh-keygen. */
 @ExtendWith(GiteaExtension.class)
@@ -335,11 +334,9 @@ class InitOnGiteaTest {
         done(sign("ben"));
 
         CanonicalSettings texts = new CanonicalSettings();
-        SettingsDocument before = texts.document(
-                new SettingsInput(CommandSpec.create()).objects(first).getFirst());
-        SettingsDocument after = texts.document(new SettingsInput(CommandSpec.create())
-                .objects(pc.folder.roster())
-                .getFirst());
+        SettingsDocument before = texts.document(SettingsReader.objects(first).getFirst());
+        SettingsDocument after =
+                texts.document(SettingsReader.objects(pc.folder.roster()).getFirst());
         Roster roster = texts.roster(after).orThrow();
         assertThat(SignaturePolicy.nextRoster(
                         after, roster, before, texts.roster(before).orThrow()))

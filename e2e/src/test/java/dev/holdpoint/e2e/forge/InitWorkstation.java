@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.init.InitCommand;
-import dev.holdpoint.cli.init.Prompter;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.install.PrivateFolder;
 import dev.holdpoint.cli.settings.SettingsVerifyCommand;
@@ -100,26 +100,18 @@ final class InitWorkstation {
         Iterator<String> next = answers.iterator();
         prompts.clear();
         return run(
-                Optional.of(new Prompter() {
-                    @Override
-                    public String line(String prompt) {
-                        prompts.add(prompt.strip());
-                        return next.hasNext() ? next.next() : null;
-                    }
-
-                    @Override
-                    public String secret(String prompt) {
-                        return line("(hidden) " + prompt);
-                    }
+                Optional.of((prompt, hidden) -> {
+                    prompts.add(((hidden ? "(hidden) " : "") + prompt).strip());
+                    return next.hasNext() ? next.next() : null;
                 }),
                 flags);
     }
 
-    private Cli run(Optional<Prompter> prompter, String... flags) {
+    private Cli run(Optional<UserSession.Keyboard> keyboard, String... flags) {
         List<String> args = new ArrayList<>(List.of(folder.root().toString(), "--image", IMAGE, "--offline"));
         args.addAll(clusterFlags);
         args.addAll(List.of(flags));
-        return Cli.run(new InitCommand(environment, prompter), args.toArray(String[]::new));
+        return Cli.run(new InitCommand(Cli.session(environment, keyboard)), args.toArray(String[]::new));
     }
 
     static List<JsonNode> documents(Path file) throws IOException {

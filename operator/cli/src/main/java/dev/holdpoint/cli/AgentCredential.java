@@ -1,7 +1,6 @@
 package dev.holdpoint.cli;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ public record AgentCredential(Map<String, String> environment) {
         Map<String, String> recorded = read();
         recorded.remove(project.toString());
         recorded.put(project.toString(), kubeconfig.toString());
-        return new ObjectMapper().valueToTree(recorded).toPrettyString().replace("\r", "") + "\n";
+        return Mappers.JSON.valueToTree(recorded).toPrettyString().replace("\r", "") + "\n";
     }
 
     public Path file() {
@@ -72,8 +71,7 @@ public record AgentCredential(Map<String, String> environment) {
         try {
             return folder.toFile().getCanonicalFile().toPath();
         } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "cannot resolve " + folder + " (" + e.getMessage() + "); check the path");
+            throw UserError.badInput("cannot resolve " + folder + " (" + e.getMessage() + "); check the path");
         }
     }
 
@@ -86,7 +84,7 @@ public record AgentCredential(Map<String, String> environment) {
             return new LinkedHashMap<>();
         }
         try {
-            Map<String, String> recorded = new ObjectMapper().readValue(file().toFile(), new TypeReference<>() {});
+            Map<String, String> recorded = Mappers.JSON.readValue(file().toFile(), new TypeReference<>() {});
             if (recorded == null || recorded.containsValue(null)) {
                 throw unreadable();
             }
@@ -97,8 +95,7 @@ public record AgentCredential(Map<String, String> environment) {
     }
 
     private UserError unreadable() {
-        return new UserError(
-                Exit.BAD_INPUT,
+        return UserError.badInput(
                 "cannot read " + file() + " as a JSON object of paths; the user must delete it, and " + HOW_TO_RECORD);
     }
 }

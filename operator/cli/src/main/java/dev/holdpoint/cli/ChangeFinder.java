@@ -48,13 +48,13 @@ public record ChangeFinder(KubernetesClient client, String namespace) {
     private InfrastructureChange named(String change) {
         Matcher parts = NAME.matcher(change);
         if (!parts.matches()) {
-            throw wrong("'" + Sentences.visible(change)
+            throw UserError.badInput("'" + Sentences.visible(change)
                     + "' names no change; write NAME, NAMESPACE/NAME, or a pull request's number or URL");
         }
         String in = parts.group(1) == null ? namespace : parts.group(1);
         return new StateClient(client)
                 .change(in, parts.group(2))
-                .orElseThrow(() -> wrong(
+                .orElseThrow(() -> UserError.badInput(
                         "there is no change " + in + "/" + parts.group(2) + "; `holdpoint list --all` lists them"));
     }
 
@@ -82,7 +82,7 @@ public record ChangeFinder(KubernetesClient client, String namespace) {
                 .flatMap(changes -> current(changes).stream())
                 .toList();
         if (current.isEmpty()) {
-            throw wrong("no change in " + namespace + " belongs to " + pull
+            throw UserError.badInput("no change in " + namespace + " belongs to " + pull
                     + pull.repository().map(it -> " of " + it).orElse("")
                     + (namespace.equals(Namespaces.AGENTS)
                             ? ""
@@ -90,7 +90,7 @@ public record ChangeFinder(KubernetesClient client, String namespace) {
                     + "; `holdpoint list --all` lists the changes");
         }
         if (current.size() > 1) {
-            throw wrong(pull + " has several changes; name one of them:"
+            throw UserError.badInput(pull + " has several changes; name one of them:"
                     + current.stream()
                             .map(change -> "\n  " + describe(change))
                             .sorted()
@@ -125,15 +125,8 @@ public record ChangeFinder(KubernetesClient client, String namespace) {
     }
 
     private Collection<List<InfrastructureChange>> byRepository(List<InfrastructureChange> changes) {
-        Map<String, String> repositories =
-                KubeFailure.of(
-                                "list the stacks",
-                                () -> client.resources(InfrastructureStack.class)
-                                        .list()
-                                        .getItems())
-                        .stream()
-                        .collect(Collectors.toMap(
-                                stack -> stack.getMetadata().getName(), stack -> stack.getSpec().repository));
+        Map<String, String> repositories = ClusterObjects.all(client, InfrastructureStack.class).stream()
+                .collect(Collectors.toMap(stack -> stack.getMetadata().getName(), stack -> stack.getSpec().repository));
         return changes.stream()
                 .collect(Collectors.groupingBy(change ->
                         repositories.getOrDefault(change.getSpec().stacks.getFirst(), "")))
@@ -186,7 +179,10 @@ public record ChangeFinder(KubernetesClient client, String namespace) {
                 + repository(change).map(it -> " of " + it).orElse("") + ", " + ChangeState.phase(change) + ")";
     }
 
-    private static UserError wrong(String why) {
-        return new UserError(Exit.BAD_INPUT, why);
+    /** The current version of a change that a command is following. */
+    public static InfrastructureChange reread(StateClient cluster, InfrastructureChange change) {
+        ChangeName id = ChangeName.of(change);
+        return cluster.change(id.namespace(), id.name())
+                .orElseThrow(() -> UserError.refused("the change " + id + " was deleted"));
     }
 }

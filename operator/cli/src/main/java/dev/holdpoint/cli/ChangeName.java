@@ -8,26 +8,17 @@ import java.util.regex.Pattern;
 public record ChangeName(String namespace, String name) {
     private static final Pattern PART = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
-    /** @throws IllegalArgumentException with what was expected */
-    public static ChangeName parse(String text) {
+    /** @throws UserError with what was expected */
+    public static ChangeName given(String text) {
         String[] parts = (text.contains("/") ? text : Namespaces.AGENTS + "/" + text).split("/", -1);
         if (parts.length != 2
                 || !PART.matcher(parts[0]).matches()
                 || !PART.matcher(parts[1]).matches()) {
-            throw new IllegalArgumentException(
+            throw UserError.badInput(
                     "'" + text
                             + "' names no change; write it as namespace/name, as in payments/chg-7f3a, or give its pull request's number or URL");
         }
         return new ChangeName(parts[0], parts[1]);
-    }
-
-    /** The same for an argument of a command. */
-    public static ChangeName given(String text) {
-        try {
-            return parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new UserError(Exit.BAD_INPUT, e.getMessage());
-        }
     }
 
     public static ChangeName of(InfrastructureChange change) {

@@ -68,13 +68,10 @@ public final class ClusterOptions {
         Path file = file();
         SelectedKubeconfig selected = read(file);
         if (selected.context().isEmpty() && (file != null || System.getenv("KUBERNETES_SERVICE_HOST") == null)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "no cluster is selected; "
-                            + (agent
-                                    ? "ask the user to " + AgentCredential.HOW_TO_RECORD
-                                            + ", or open an ordinary pull request"
-                                    : "set KUBECONFIG, or pass --kubeconfig or --context"));
+            throw UserError.badInput("no cluster is selected; "
+                    + (agent
+                            ? "ask the user to " + AgentCredential.HOW_TO_RECORD + ", or open an ordinary pull request"
+                            : "set KUBECONFIG, or pass --kubeconfig or --context"));
         }
         return selected.client();
     }
@@ -115,10 +112,8 @@ public final class ClusterOptions {
         }
         Path file = credential.find(checkout).orElse(null);
         if (file != null && !Files.isReadable(file)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "cannot read the agent's kubeconfig " + file + "; ask the user to "
-                            + AgentCredential.HOW_TO_RECORD);
+            throw UserError.badInput("cannot read the agent's kubeconfig " + file + "; ask the user to "
+                    + AgentCredential.HOW_TO_RECORD);
         }
         return file;
     }
@@ -127,8 +122,7 @@ public final class ClusterOptions {
         SelectedKubeconfig selected = SelectedKubeconfig.read(file, context);
         // The client falls back to the current context, which may be another cluster.
         if (context != null && selected.context().filter(context::equals).isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     (Objects.equals(file, kubeconfig) ? "the kubeconfig" : "the agent's kubeconfig " + file)
                             + " has no context " + context);
         }
@@ -138,14 +132,11 @@ public final class ClusterOptions {
     /** The StackState of a stack that the user named. */
     public static StackState stack(StateClient cluster, String name) {
         if (!STACK.matcher(name).matches()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "'" + name + "' is not a stack name; `kubectl get infrastructurestacks` lists them");
         }
         return cluster.stackState(name)
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        "there is no stack " + name + " with a StackState; `kubectl get stackstates -n holdpoint-state`"
-                                + " lists them"));
+                .orElseThrow(() -> UserError.badInput("there is no stack " + name
+                        + " with a StackState; `kubectl get stackstates -n holdpoint-state`" + " lists them"));
     }
 }

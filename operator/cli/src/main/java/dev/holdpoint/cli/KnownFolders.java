@@ -11,7 +11,16 @@ import java.util.stream.Stream;
 /** The installation folders that this user has installed from, so that a command pasted elsewhere can find them. */
 public record KnownFolders(Map<String, String> environment) {
     /** The latest first, then {@code ~/holdpoint}; only those that still have settings. */
-    public List<Path> all() throws IOException {
+    public List<Path> all() {
+        try {
+            return read();
+        } catch (IOException e) {
+            throw UserError.badInput(
+                    "cannot read the list of your folders (" + e.getMessage() + "); correct or delete " + file());
+        }
+    }
+
+    private List<Path> read() throws IOException {
         List<String> lines = Files.exists(file()) ? Files.readAllLines(file()) : List.of();
         return Stream.concat(lines.stream().map(Path::of), Stream.of(home().resolve("holdpoint")))
                 .filter(folder -> Files.isDirectory(folder.resolve("settings")))
@@ -25,7 +34,7 @@ public record KnownFolders(Map<String, String> environment) {
             Files.createDirectories(file().getParent());
             Files.write(
                     file(),
-                    Stream.concat(Stream.of(folder.toRealPath()), all().stream())
+                    Stream.concat(Stream.of(folder.toRealPath()), read().stream())
                             .distinct()
                             .map(Path::toString)
                             .toList());

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.holdpoint.cli.host.ProgramCall;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.ExecConfig;
@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import java.io.File;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,7 +28,6 @@ import java.util.concurrent.CompletableFuture;
  * No message quotes that output. The plugin runs again when the cluster rejects its token.
  */
 final class LoginPlugin implements Interceptor {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String AUTHORIZATION = "Authorization";
 
     private final ExecConfig exec;
@@ -46,7 +44,7 @@ final class LoginPlugin implements Interceptor {
     /** Runs the plugin, and puts a client certificate that it returns into the configuration. */
     static LoginPlugin signIn(ExecConfig exec, Config config) {
         if (exec.getCommand() == null || exec.getApiVersion() == null) {
-            throw new UserError(Exit.BAD_INPUT, "the kubeconfig's `exec` needs a `command` and an `apiVersion`");
+            throw UserError.badInput("the kubeconfig's `exec` needs a `command` and an `apiVersion`");
         }
         LoginPlugin plugin = new LoginPlugin(exec, config);
         JsonNode status = plugin.run();
@@ -89,7 +87,7 @@ final class LoginPlugin implements Interceptor {
         byte[] output = output();
         JsonNode credential;
         try {
-            credential = JSON.readTree(output);
+            credential = Mappers.JSON.readTree(output);
         } catch (IOException e) {
             throw failed("printed something other than JSON on stdout; make it write messages to stderr");
         }
@@ -112,27 +110,21 @@ final class LoginPlugin implements Interceptor {
             if (!interactive && "Always".equals(exec.getInteractiveMode())) {
                 throw failed("needs a terminal (`interactiveMode: Always`); run this command in one");
             }
-            Process process = start(interactive);
-            process.getOutputStream().close();
-            byte[] output = process.getInputStream().readAllBytes();
-            if (process.waitFor() != 0) {
-                throw failed(
-                        "failed with exit code " + process.exitValue() + "; sign in again, or see its message above");
+            ProgramCall.Result result = call(interactive);
+            if (result.exit() != 0) {
+                throw failed("failed with exit code " + result.exit() + "; sign in again, or see its message above");
             }
-            return output;
+            return result.bytes();
         } catch (IOException e) {
             throw failed("cannot be run; "
                     + Sentences.visible(
                             Objects.requireNonNullElse(exec.getInstallHint(), "install it, or correct the kubeconfig")
                                     .strip()
                                     .replaceAll("\\s+", " ")));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw failed("was interrupted");
         }
     }
 
-    private Process start(boolean interactive) throws IOException {
+    private ProgramCall.Result call(boolean interactive) throws IOException {
         List<String> words = new ArrayList<>();
         words.add(
                 exec.getCommand().contains("/") || exec.getCommand().contains(File.separator)
@@ -143,19 +135,19 @@ final class LoginPlugin implements Interceptor {
                                 .toString()
                         : Programs.ofProcess().startable(exec.getCommand()));
         words.addAll(Objects.requireNonNullElse(exec.getArgs(), List.of()));
-        ProcessBuilder builder = new ProcessBuilder(words)
-                .redirectInput(interactive ? Redirect.INHERIT : Redirect.PIPE)
-                .redirectError(Redirect.INHERIT);
+        ProgramCall call = new ProgramCall(words).sharing(interactive, true);
         if (exec.getEnv() != null) {
-            exec.getEnv().forEach(it -> builder.environment().put(it.getName(), Objects.toString(it.getValue(), "")));
+            exec.getEnv().forEach(it -> call.environment().put(it.getName(), Objects.toString(it.getValue(), "")));
         }
-        builder.environment().put("KUBERNETES_EXEC_INFO", request(interactive));
-        return builder.start();
+        call.environment().put("KUBERNETES_EXEC_INFO", request(interactive));
+        return call.run();
     }
 
     private String request(boolean interactive) throws IOException {
-        ObjectNode request =
-                JSON.createObjectNode().put("apiVersion", exec.getApiVersion()).put("kind", "ExecCredential");
+        ObjectNode request = Mappers.JSON
+                .createObjectNode()
+                .put("apiVersion", exec.getApiVersion())
+                .put("kind", "ExecCredential");
         ObjectNode spec = request.putObject("spec").put("interactive", interactive);
         if (Boolean.TRUE.equals(exec.getProvideClusterInfo())) {
             ObjectNode cluster = spec.putObject("cluster")
@@ -183,8 +175,7 @@ final class LoginPlugin implements Interceptor {
     }
 
     private UserError failed(String problem) {
-        return new UserError(
-                Exit.BAD_INPUT,
+        return UserError.badInput(
                 "the kubeconfig's login plugin `" + Sentences.visible(exec.getCommand()) + "` " + problem);
     }
 }

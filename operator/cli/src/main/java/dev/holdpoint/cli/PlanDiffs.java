@@ -31,8 +31,7 @@ public record PlanDiffs(StateClient cluster) {
     public String of(InfrastructureChange change, String address) {
         Map<String, DiffBlocks> diffs = byHeading(change);
         if (diffs.isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     ChangeName.of(change) + " has no diff: it has no plan, changes nothing, or has ended");
         }
         String more = diffs.values().stream().anyMatch(DiffBlocks::isShortened)
@@ -41,8 +40,7 @@ public record PlanDiffs(StateClient cluster) {
         diffs.replaceAll((heading, diff) -> diff.at(address));
         diffs.values().removeIf(diff -> diff.blocks().isEmpty());
         if (diffs.isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "the diff of " + ChangeName.of(change) + " has no resource " + Sentences.visible(address) + ". "
                             + (more.isEmpty() ? "Write the address as the diff does." : more));
         }

@@ -33,8 +33,7 @@ public record PullRequestName(long number, Optional<String> repository) {
         Optional<PullRequestName> found = ofUrl(text);
         if (found.isEmpty() && text.contains("://")) {
             // The URL is not repeated, because it may contain a token.
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "this URL is not that of a pull request; expected one with /pull/NUMBER, /pulls/NUMBER or /-/merge_requests/NUMBER");
         }
         return found;

@@ -1,7 +1,6 @@
 package dev.holdpoint.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.holdpoint.kubernetes.Namespaces;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
@@ -73,7 +72,7 @@ final class RejectedLogin implements Interceptor {
         String[] parts = token.split("\\.", -1);
         try {
             return parts.length == 3
-                    ? new ObjectMapper().readTree(Base64.getUrlDecoder().decode(parts[1]))
+                    ? Mappers.JSON.readTree(Base64.getUrlDecoder().decode(parts[1]))
                     : MissingNode.getInstance();
         } catch (IOException | IllegalArgumentException e) {
             return MissingNode.getInstance();

@@ -1,13 +1,7 @@
 package dev.holdpoint.cli;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.PrintWriter;
-import picocli.CommandLine.Model.CommandSpec;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code -o text|json}, the same for every command that answers a question; the exit code says the same in both. */
 public final class Results {
@@ -17,9 +11,6 @@ public final class Results {
         json
     }
 
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
-
     @Option(names = "-o", paramLabel = "text|json", description = "format of the result (default: ${DEFAULT-VALUE})")
     private Format format = Format.text;
 
@@ -28,24 +19,12 @@ public final class Results {
         return format == Format.json;
     }
 
-    /**
-     * Prints an answer as one JSON object.
-     *
-     * @param answer a record whose first component is {@code format}, the name and version of its shape; what is null is
-     *     left out
-     */
-    public void print(Record answer) {
-        PrintWriter out = spec.commandLine().getOut();
-        try {
-            out.println(JsonMapper.builder()
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .defaultPropertyInclusion(
-                            JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_NULL))
-                    .build()
-                    .writeValueAsString(answer));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an answer has no JSON", e);
+    /** Prints the answer as JSON, or has {@code text} print it for a person. */
+    public <T extends Record> void print(UserTerminal terminal, T answer, Consumer<T> text) {
+        if (areJson()) {
+            terminal.json(answer);
+        } else {
+            text.accept(answer);
         }
-        out.flush();
     }
 }

@@ -39,7 +39,7 @@ final class SelectedKubeconfig {
      */
     static SelectedKubeconfig read(Path file, String context) {
         if (file != null && !Files.isReadable(file)) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read the kubeconfig " + file);
+            throw UserError.badInput("cannot read the kubeconfig " + file);
         }
         List<File> files = file != null
                 ? List.of(file.toFile())
@@ -58,7 +58,7 @@ final class SelectedKubeconfig {
             return merged;
         } catch (KubernetesClientException | IllegalArgumentException e) {
             // A parser's message could quote a token.
-            throw new UserError(Exit.BAD_INPUT, "the kubeconfig is not valid; check it with `kubectl config view`");
+            throw UserError.badInput("the kubeconfig is not valid; check it with `kubectl config view`");
         }
     }
 

@@ -8,8 +8,12 @@ public final class StandardOutput {
 
     public static void write(PrintStream out, byte[] bytes) {
         out.writeBytes(bytes);
+        requireWritten(out);
+    }
+
+    public static void requireWritten(PrintStream out) {
         if (out.checkError()) {
-            throw new UserError(Exit.UNAVAILABLE, "cannot write to standard output; the output is incomplete");
+            throw UserError.unavailable("cannot write to standard output; the output is incomplete");
         }
     }
 }

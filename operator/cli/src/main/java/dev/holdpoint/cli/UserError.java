@@ -1,10 +1,9 @@
 package dev.holdpoint.cli;
 
-import java.util.function.IntSupplier;
-import picocli.CommandLine.Model.CommandSpec;
+import dev.holdpoint.review.text.Sentences;
 
 /** Ends a command with one message and an exit code, without the usage text that would bury the message. */
-public final class UserError extends RuntimeException {
+public class UserError extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int exit;
@@ -12,6 +11,27 @@ public final class UserError extends RuntimeException {
     public UserError(int exit, String message) {
         super(message);
         this.exit = exit;
+    }
+
+    public static UserError badInput(String message) {
+        return new UserError(Exit.BAD_INPUT, message);
+    }
+
+    /** For a message that quotes the text of others, whose line ends must not start a line of their own. */
+    public static UserError badInputLine(String message) {
+        return badInput(Sentences.visible(message));
+    }
+
+    public static UserError refused(String message) {
+        return new UserError(Exit.REFUSED, message);
+    }
+
+    public static UserError unavailable(String message) {
+        return new UserError(Exit.UNAVAILABLE, message);
+    }
+
+    public static UserError stalled(String message) {
+        return new UserError(Exit.STALLED, message);
     }
 
     /** The same error with more text. */
@@ -24,14 +44,7 @@ public final class UserError extends RuntimeException {
         return new UserError(exit, subject + ": " + getMessage());
     }
 
-    /** Runs a command and returns its exit code, or that of its error. */
-    public static int reported(CommandSpec spec, IntSupplier command) {
-        try {
-            return command.getAsInt();
-        } catch (UserError e) {
-            spec.commandLine().getErr().println("error: " + e.getMessage());
-            spec.commandLine().getErr().flush();
-            return e.exit;
-        }
+    int exit() {
+        return exit;
     }
 }

@@ -274,6 +274,10 @@ final class Commands {
         PrintWriter err = command.getErr();
         err.println(error.getMessage());
         CommandLine.UnmatchedArgumentException.printSuggestions(error, err);
+        if (command.getParent() != null && !command.getSubcommands().isEmpty()) {
+            err.println(
+                    "Commands: " + String.join(", ", command.getSubcommands().keySet()));
+        }
         err.println("For usage, run: " + command.getCommandSpec().qualifiedName() + " --help");
         err.flush();
         return Exit.BAD_INPUT;

@@ -1,5 +1,6 @@
 package dev.holdpoint.app.main;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
@@ -9,6 +10,7 @@ import dev.holdpoint.cli.doctor.DoctorChecks;
 import dev.holdpoint.cli.doctor.DoctorReport;
 import dev.holdpoint.cli.doctor.OwnAccess;
 import dev.holdpoint.cli.doctor.StackFindings;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.cli.workstation.Login;
 import dev.holdpoint.cli.workstation.Workstation;
 import dev.holdpoint.core.approval.Roster;
@@ -16,32 +18,24 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code doctor}: checks that each security promise holds in this installation, and says how to fix what does not. */
 @Command(
         name = "doctor",
-        mixinStandardHelpOptions = true,
         description =
                 "Checks an installation, and lists what is broken and what to do before production. It changes no settings and no infrastructure.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:nothing is broken", "5:the cluster does not answer", "6:an administrator must act"})
-final class DoctorCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class DoctorCommand extends CliCommand {
     @Mixin
     private Results results = new Results();
 
@@ -95,51 +89,37 @@ final class DoctorCommand implements Callable<Integer> {
     /** @param remedy what to do; with {@code well}, the finding is a warning */
     record Finding(boolean well, String what, String remedy, boolean beforeProduction) {}
 
-    @Override
-    public Integer call() {
-        return UserError.reported(spec, this::examine);
-    }
-
     /** Without the options a kubeconfig is not required, since {@code --workstation} also works without a cluster. */
     private KubernetesClient client() {
         return here == null ? cluster.clientOrUnconfigured() : cluster.personsClient();
     }
 
-    private int examine() {
+    @Override
+    protected int run() {
         if (stack != null && here != null) {
-            throw new UserError(Exit.BAD_INPUT, "pass either --stack or --workstation");
+            throw UserError.badInput("pass either --stack or --workstation");
         }
         try (KubernetesClient client = client()) {
             DoctorChecks checks = new DoctorChecks(client, Clock.systemUTC());
             DoctorReport report = here == null
                     ? new DoctorReport(
-                            stack == null ? checks.findings() : StackFindings.of(client, stack, this::progress),
+                            stack == null ? checks.findings() : StackFindings.of(client, stack, terminal::note),
                             strict || checks.pinsRelease())
                     : new DoctorReport(workstation(client), true);
-            if (results.areJson()) {
-                results.print(Answer.of(report));
-            } else {
-                PrintWriter out = spec.commandLine().getOut();
-                out.print(here == null ? report.sections() : report.lines(any -> true));
-                out.flush();
-            }
+            String text = here == null ? report.sections() : report.lines(any -> true);
+            results.print(terminal, Answer.of(report), any -> terminal.print(text));
             return report.passes() ? Exit.DONE : Exit.STALLED;
         } catch (Unavailable e) {
-            spec.commandLine().getErr().println(e.getMessage());
+            terminal.note(e.getMessage());
             return Exit.UNAVAILABLE;
         } catch (Stalled e) {
-            spec.commandLine().getErr().println(e.getMessage());
+            terminal.note(e.getMessage());
             return Exit.STALLED;
         }
     }
 
-    private void progress(String line) {
-        spec.commandLine().getErr().println(line);
-        spec.commandLine().getErr().flush();
-    }
-
     private List<DoctorChecks.Finding> workstation(KubernetesClient client) {
-        Optional<Roster> roster = Optional.ofNullable(here.roster).map(file -> Workstation.roster(spec, file));
+        Optional<Roster> roster = Optional.ofNullable(here.roster).map(SettingsReader::read);
         // Without a kubeconfig the client takes itself for a pod, and has no context.
         boolean configured = client.getConfiguration().getCurrentContext() != null
                 || System.getenv("KUBERNETES_SERVICE_HOST") != null;

@@ -6,6 +6,7 @@ import dev.holdpoint.app.process.HealthServer;
 import dev.holdpoint.app.process.PeriodicRunner;
 import dev.holdpoint.app.process.ServerLimits;
 import dev.holdpoint.app.process.SpareHeap;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.TemporaryFolder;
@@ -28,26 +29,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import javax.net.ssl.HttpsURLConnection;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code console}: serves the read-only web console, in its Deployment or on a workstation. */
 @Command(
         name = "console",
-        mixinStandardHelpOptions = true,
         description = "Serves the read-only web console. Without --oidc-issuer it has no login, and listens on"
                 + " 127.0.0.1 only.")
-public final class ConsoleCommand implements Callable<Integer> {
+public final class ConsoleCommand extends CliCommand {
     private static final String CLIENT_SECRET = "oidc-client-secret";
     private static final Duration GIT_PATIENCE = Duration.ofSeconds(1);
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -90,24 +84,19 @@ public final class ConsoleCommand implements Callable<Integer> {
     private String groupsClaim = "groups";
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            Sha256 pin = Sha256.tryParse(root)
-                    .orElseThrow(() -> wrong("--root must be 64 hexadecimal digits: the chart's value rosterPin"));
-            if (port < 0 || port > 65_535) {
-                throw wrong("--port must be between 0 and 65535");
-            }
-            if (credentials != null && !Files.isDirectory(credentials)) {
-                throw wrong("--credentials: " + credentials + " is not a folder");
-            }
-            Optional<MountedSecret> secret = Optional.ofNullable(credentials).map(MountedSecret::new);
-            serve(pin, secret, login(secret));
-            return Exit.DONE;
-        });
-    }
-
-    private static UserError wrong(String message) {
-        return new UserError(Exit.BAD_INPUT, message);
+    protected int run() {
+        Sha256 pin = Sha256.tryParse(root)
+                .orElseThrow(
+                        () -> UserError.badInput("--root must be 64 hexadecimal digits: the chart's value rosterPin"));
+        if (port < 0 || port > 65_535) {
+            throw UserError.badInput("--port must be between 0 and 65535");
+        }
+        if (credentials != null && !Files.isDirectory(credentials)) {
+            throw UserError.badInput("--credentials: " + credentials + " is not a folder");
+        }
+        Optional<MountedSecret> secret = Optional.ofNullable(credentials).map(MountedSecret::new);
+        serve(pin, secret, login(secret));
+        return Exit.DONE;
     }
 
     private Optional<OidcLogin> login(Optional<MountedSecret> secret) {
@@ -115,7 +104,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             return Optional.empty();
         }
         if (issuer == null || url == null || clientId == null) {
-            throw wrong("a login needs all of --url, --oidc-issuer, --oidc-client-id and --oidc-group");
+            throw UserError.badInput("a login needs all of --url, --oidc-issuer, --oidc-client-id and --oidc-group");
         }
         try {
             var settings = new OidcSettings(
@@ -123,7 +112,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             return Optional.of(
                     new OidcLogin(settings, HttpsURLConnection.getDefaultSSLSocketFactory(), Clock.systemUTC()));
         } catch (IllegalArgumentException e) {
-            throw wrong(e.getMessage());
+            throw UserError.badInput(e.getMessage());
         }
     }
 
@@ -150,9 +139,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             // The pod stays ready through an outage of the API server, because its pages can say so.
             try (ConsoleServer server = new ConsoleServer(port, view, mirrors, login, clock);
                     HealthServer probes = probePort == null ? null : new HealthServer(probePort, () -> "")) {
-                var out = spec.commandLine().getOut();
-                out.println("The console is at " + (url == null ? "http://localhost:" + server.port() : url));
-                out.flush();
+                terminal.say("The console is at " + (url == null ? "http://localhost:" + server.port() : url));
                 SpareHeap heap = new SpareHeap();
                 while (!end.await(Duration.ofMinutes(1))) {
                     heap.giveBack();

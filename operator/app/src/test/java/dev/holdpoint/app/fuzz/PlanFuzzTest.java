@@ -52,7 +52,7 @@ class PlanFuzzTest {
             Cli said = check(spoiled, FORMATS.get(random.nextInt(FORMATS.size())));
             assertThat(said.exit()).as(name + ": " + said.output()).isIn(0, 2, 3, 4);
             if (said.exit() == Exit.BAD_INPUT) {
-                assertThat(said.output()).containsPattern("^the plan .* cannot be read \\((line|the) .*\\): ");
+                assertThat(said.output()).containsPattern("^error: the plan .* cannot be read \\((line|the) .*\\): ");
             } else if (!HARMLESS.contains(name)) {
                 assertThat(said.exit()).as(name + " asks nobody").isNotEqualTo(Exit.DONE);
             }

@@ -141,4 +141,12 @@ final class CommandsTest {
                 .isEqualTo(2);
         return err.toString();
     }
+
+    @Test
+    void a_group_without_a_command_names_its_commands() {
+        StringWriter said = new StringWriter();
+        assertThat(Commands.lineFor("agent").setErr(new PrintWriter(said)).execute("agent"))
+                .isEqualTo(2);
+        assertThat(said.toString()).contains("Commands: kubeconfig, setup");
+    }
 }

@@ -3,8 +3,8 @@ package dev.holdpoint.cli.admin;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.RosterSpec;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.DraftCommand;
 import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.cli.route.RouteOptions;
@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
 /** {@code roster remove}: drafts that edit of the settings. */
 @Command(
         name = "remove",
-        mixinStandardHelpOptions = true,
         abbreviateSynopsis = true,
         description = {
             "Opens a pull request that removes a person, with the agents that only they own, or one of their keys. One signature is enough, unless too few signers would be left.",
@@ -32,22 +31,20 @@ public final class RosterRemoveCommand extends DraftCommand {
     @Option(names = "--fingerprint", paramLabel = "SHA256:...", description = "remove only this key")
     private String fingerprint;
 
-    public RosterRemoveCommand() {
-        this(UserSession.ofProcess());
-    }
+    public RosterRemoveCommand() {}
 
     public RosterRemoveCommand(UserSession user) {
         super(user);
     }
 
     @Override
-    protected String draft(PullRequestRoute route, Dialog dialog) {
+    protected String draft(PullRequestRoute route) {
         ApproverRoster roster = nextRoster(route);
         RosterSpec spec = roster.getSpec();
         PersonSpec person = spec.people.stream()
                 .filter(it -> it.name.equalsIgnoreCase(name.replaceFirst("^@", "")))
                 .findFirst()
-                .orElseThrow(() -> Dialog.wrong(name + " is not on the roster, which has "
+                .orElseThrow(() -> UserError.badInputLine(name + " is not on the roster, which has "
                         + spec.people.stream().map(it -> it.name).collect(Collectors.joining(", "))));
         if (fingerprint == null) {
             spec.people.remove(person);
@@ -61,7 +58,7 @@ public final class RosterRemoveCommand extends DraftCommand {
                     .map(it -> SshPublicKey.parseLine(it.publicKey).orThrow().fingerprint())
                     .toList();
             if (!held.contains(fingerprint)) {
-                throw Dialog.wrong(person.name + " has no key " + fingerprint + "; the roster lists " + held);
+                throw UserError.badInputLine(person.name + " has no key " + fingerprint + "; the roster lists " + held);
             }
             person.keys.remove(held.indexOf(fingerprint));
             person.keys = person.keys.isEmpty() ? null : person.keys;

@@ -4,10 +4,7 @@ import dev.holdpoint.cli.settings.SettingsEditCommand;
 import dev.holdpoint.cli.settings.SettingsReleaseCommand;
 import dev.holdpoint.cli.settings.SettingsSignCommand;
 import dev.holdpoint.cli.settings.SettingsVerifyCommand;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The subcommands of {@code settings}. */
 @Command(
@@ -23,13 +20,4 @@ import picocli.CommandLine.Spec;
             SettingsVerifyCommand.class,
             SettingsReleaseCommand.class
         })
-public final class SettingsCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new CommandLine.ParameterException(
-                spec.commandLine(), "say approve, move, pull, edit, sign, verify or release");
-    }
-}
+public final class SettingsCommand {}

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.admin;
 
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
@@ -8,7 +9,6 @@ import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.install.FolderContents;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.install.InstallerRoute;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.cli.route.RouteOptions;
@@ -21,27 +21,18 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code settings move}: signs {@code settingsPath} into the ChangeRepository, applies that, and proposes the files. */
 @Command(
         name = "move",
-        mixinStandardHelpOptions = true,
         description = {
             "Moves an installation's settings into its repository, where they change by pull request. Run it in a clone, as an installer who signs settings, and again once the other signers have signed.",
             RouteOptions.EXIT
         })
-public final class SettingsMoveCommand implements Callable<Integer> {
-    private final UserSession user;
-
-    @Spec
-    private CommandSpec spec;
-
+public final class SettingsMoveCommand extends CliCommand {
     @Parameters(paramLabel = "DIR", description = "the folder that `holdpoint init` wrote")
     private Path root;
 
@@ -51,45 +42,39 @@ public final class SettingsMoveCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    public SettingsMoveCommand() {
-        this(UserSession.ofProcess());
-    }
+    public SettingsMoveCommand() {}
 
     public SettingsMoveCommand(UserSession user) {
-        this.user = user;
+        super(user);
     }
 
     @Override
-    public Integer call() {
-        Dialog dialog = new Dialog(spec, user);
-        return UserError.reported(spec, () -> {
-            InstallFolder folder = new InstallFolder(root);
-            LedgerSettings ledger =
-                    options.ledger(dialog, Optional.of(new FolderContents(folder, dialog.input()).rosterPin()));
-            if (ledger.repository().settingsPath == null && !optIn(ledger, dialog)) {
-                dialog.say("When you have their signatures, run this command again.");
-                return Exit.HUMANS;
-            }
-            try (PullRequestRoute route = new PullRequestRoute(ledger, dialog, options.timeout())) {
-                dialog.say("Done: " + route.catchUp(folder.settings()) + ".");
-            }
-            return Exit.DONE;
-        });
+    protected int run() {
+        InstallFolder folder = new InstallFolder(root);
+        LedgerSettings ledger = options.ledger(terminal, Optional.of(new FolderContents(folder).rosterPin()));
+        if (ledger.repository().settingsPath == null && !optIn(ledger)) {
+            terminal.say("When you have their signatures, run this command again.");
+            return Exit.HUMANS;
+        }
+        try (PullRequestRoute route = new PullRequestRoute(ledger, terminal, options.timeout())) {
+            terminal.say("Done: " + route.catchUp(folder.settings()) + ".");
+        }
+        return Exit.DONE;
     }
 
-    private boolean optIn(LedgerSettings ledger, Dialog dialog) {
+    private boolean optIn(LedgerSettings ledger) {
         ChangeRepository old = ledger.inForce().repository();
         ChangeRepository next = (ChangeRepository) new CanonicalSettings().unsigned(old, old.getSpec().version + 1);
         next.getSpec().settingsPath = RepoPath.SETTINGS;
         try (KubernetesClient client = cluster.client();
-                SettingsRoute route = new InstallerRoute(client, Optional.of(root), dialog, options.timeout())) {
+                SettingsRoute route = new InstallerRoute(client, Optional.of(root), terminal, options.timeout())) {
             DocumentEditor editor = route.editor(old);
             if (SettingsSet.same(editor.object(), old)) {
-                dialog.say("Signing `settingsPath: " + RepoPath.SETTINGS + "` into " + editor.file()
+                terminal.say("Signing `settingsPath: " + RepoPath.SETTINGS + "` into " + editor.file()
                         + ". Open changes are then planned again.");
                 editor.revise(next, editor.key(options.key(), user.environment()));
             } else if (!SettingsSet.same(editor.object(), next)) {
-                throw Dialog.wrong(
+                throw UserError.badInputLine(
                         editor.file() + " differs from the version in force; install or revert its edits first");
             }
             boolean delivered = route.deliver("", List.of(editor));

@@ -1,15 +1,12 @@
 package dev.holdpoint.cli.admin;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.install.FolderContents;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.ledger.CloneOptions;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.settings.SettingsFolder;
-import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.cli.settings.SettingsTree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.SettingsRecorded;
@@ -22,25 +19,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code settings pull}: updates a folder from the ledger. */
 @Command(
         name = "pull",
-        mixinStandardHelpOptions = true,
         description =
                 "Writes the settings in force into a folder that lacks them or has older versions, from the verified ledger of your clone. Run it before an edit by hand, and before a recovery.")
-public final class SettingsPullCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class SettingsPullCommand extends CliCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
@@ -51,48 +41,35 @@ public final class SettingsPullCommand implements Callable<Integer> {
     private CloneOptions clone = new CloneOptions();
 
     @Override
-    public Integer call() {
-        Dialog dialog = new Dialog(spec, UserSession.ofProcess());
-        SettingsInput input = dialog.input();
-        return UserError.reported(spec, () -> {
-            Optional<InstallFolder> named = Optional.ofNullable(root).map(InstallFolder::new);
-            LedgerSettings ledger =
-                    LedgerSettings.of(clone, dialog, named.map(it -> new FolderContents(it, input).rosterPin()));
-            Path folder = named.map(InstallFolder::settings)
-                    .orElseGet(() -> Path.of(
-                            ledger.remote()
-                                    .git()
-                                    .run("rev-parse", "--show-toplevel")
-                                    .strip(),
-                            ledger.folder()));
-            SettingsTree tree = new SettingsTree(
-                    input,
-                    folder,
-                    Files.exists(folder) ? SettingsFolder.files(input, folder) : List.of(),
-                    ledger.inForce().people());
-            List<HasMetadata> inForce =
-                    named.isPresent() ? ledger.inForce().all(HasMetadata.class) : ledger.deliverable();
-            Set<Sha256> recorded = ledger.history().proven().stream()
-                    .flatMap(it -> it.fact() instanceof SettingsRecorded(var document)
-                            ? Stream.of(document.fingerprint())
-                            : Stream.empty())
-                    .collect(Collectors.toSet());
-            Map<Boolean, List<HasMetadata>> edited = inForce.stream()
-                    .collect(Collectors.partitioningBy(it -> tree.find(it)
-                            .filter(own -> !recorded.contains(new CanonicalSettings()
-                                    .document(own.object())
-                                    .fingerprint()))
-                            .isPresent()));
-            edited.get(true)
-                    .forEach(
-                            it -> dialog.say(
-                                    "Kept " + SettingsSet.key(it) + " in "
-                                            + tree.find(it).orElseThrow().file()
-                                            + ", which has edits that were never in force. To discard them, delete it and run this again."));
-            tree.catchUp(edited.get(false))
-                    .forEach(it -> dialog.say("Wrote " + SettingsSet.key(it) + " version " + SettingsSet.version(it)));
-            dialog.say(tree.touched().size() + " files of " + folder + " changed.");
-            return Exit.DONE;
-        });
+    protected int run() {
+        Optional<InstallFolder> named = Optional.ofNullable(root).map(InstallFolder::new);
+        LedgerSettings ledger = LedgerSettings.of(clone, terminal, named.map(it -> new FolderContents(it).rosterPin()));
+        Path folder = named.map(InstallFolder::settings)
+                .orElseGet(() -> Path.of(ledger.remote().git().value("rev-parse", "--show-toplevel"), ledger.folder()));
+        SettingsTree tree = new SettingsTree(
+                folder,
+                Files.exists(folder) ? SettingsFolder.files(folder) : List.of(),
+                ledger.inForce().people());
+        List<HasMetadata> inForce = named.isPresent() ? ledger.inForce().all(HasMetadata.class) : ledger.deliverable();
+        Set<Sha256> recorded = ledger.history().proven().stream()
+                .flatMap(it -> it.fact() instanceof SettingsRecorded(var document)
+                        ? Stream.of(document.fingerprint())
+                        : Stream.empty())
+                .collect(Collectors.toSet());
+        Map<Boolean, List<HasMetadata>> edited = inForce.stream()
+                .collect(Collectors.partitioningBy(it -> tree.find(it)
+                        .filter(own -> !recorded.contains(
+                                new CanonicalSettings().document(own.object()).fingerprint()))
+                        .isPresent()));
+        edited.get(true)
+                .forEach(
+                        it -> terminal.say(
+                                "Kept " + SettingsSet.key(it) + " in "
+                                        + tree.find(it).orElseThrow().file()
+                                        + ", which has edits that were never in force. To discard them, delete it and run this again."));
+        tree.catchUp(edited.get(false))
+                .forEach(it -> terminal.say("Wrote " + SettingsSet.key(it) + " version " + SettingsSet.version(it)));
+        terminal.say(tree.touched().size() + " files of " + folder + " changed.");
+        return Exit.DONE;
     }
 }

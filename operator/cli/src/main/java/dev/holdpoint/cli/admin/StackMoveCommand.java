@@ -2,9 +2,9 @@ package dev.holdpoint.cli.admin;
 
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.host.LocalPaths;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.DraftCommand;
 import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.cli.route.RouteOptions;
@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
 /** {@code stack move}: drafts that edit of the settings. */
 @Command(
         name = "move",
-        mixinStandardHelpOptions = true,
         abbreviateSynopsis = true,
         description = {
             "Opens a pull request that gives a stack another folder, with the same state and guards. Rename the folder in an ordinary pull request, which is planned once this is in force.",
@@ -33,22 +32,21 @@ public final class StackMoveCommand extends DraftCommand {
     @Parameters(index = "1", paramLabel = "FOLDER", description = "the new folder, from the repository's root")
     private String folder;
 
-    public StackMoveCommand() {
-        this(UserSession.ofProcess());
-    }
+    public StackMoveCommand() {}
 
     public StackMoveCommand(UserSession user) {
         super(user);
     }
 
     @Override
-    protected String draft(PullRequestRoute route, Dialog dialog) {
+    protected String draft(PullRequestRoute route) {
         InfrastructureStack stack = next(route, InfrastructureStack.class, name);
         StackSpec spec = stack.getSpec();
         String from = Objects.requireNonNullElse(spec.path, "");
         String to = folder.replace('\\', '/').replaceAll("^\\.(/|$)|/+$", "");
         if (!to.isEmpty() && !RepoPath.problem(to).isEmpty()) {
-            throw Dialog.wrong(folder + ": " + RepoPath.problem(to) + "; give a folder from the repository's root");
+            throw UserError.badInputLine(
+                    folder + ": " + RepoPath.problem(to) + "; give a folder from the repository's root");
         }
         if (!from.equals(to)) {
             // After a move whose rename was never merged, the files are still in the folder before it.

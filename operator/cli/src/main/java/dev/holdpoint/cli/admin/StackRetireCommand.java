@@ -2,7 +2,6 @@ package dev.holdpoint.cli.admin;
 
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.DraftCommand;
 import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.cli.route.RouteOptions;
@@ -12,7 +11,6 @@ import picocli.CommandLine.Parameters;
 /** {@code stack retire}: drafts that edit of the settings. */
 @Command(
         name = "retire",
-        mixinStandardHelpOptions = true,
         abbreviateSynopsis = true,
         description = {
             "Opens a pull request after which a stack plans nothing more, and its folder may be deleted. Nothing is destroyed, and its last state is kept.",
@@ -22,16 +20,14 @@ public final class StackRetireCommand extends DraftCommand {
     @Parameters(index = "0", paramLabel = "STACK", description = "name of the stack")
     private String name;
 
-    public StackRetireCommand() {
-        this(UserSession.ofProcess());
-    }
+    public StackRetireCommand() {}
 
     public StackRetireCommand(UserSession user) {
         super(user);
     }
 
     @Override
-    protected String draft(PullRequestRoute route, Dialog dialog) {
+    protected String draft(PullRequestRoute route) {
         InfrastructureStack stack = next(route, InfrastructureStack.class, name);
         stack.getSpec().retired = true;
         route.editor(stack);

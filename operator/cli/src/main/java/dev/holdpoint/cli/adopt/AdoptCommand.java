@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
@@ -12,25 +13,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code adopt REPO}: drafts the stacks of an existing repository. */
 @Command(
-        mixinStandardHelpOptions = true,
         description = {
             "Finds the root modules and Terragrunt units of a checkout, and writes an unsigned stack for each. Runs none of their code.",
             "Prints what each stack still needs, and the steps of the cutover. Exit 0 when the repository could be read."
         })
-public final class AdoptCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class AdoptCommand extends CliCommand {
     @Parameters(paramLabel = "REPO", description = "the root of a checkout of the base branch")
     private Path checkout;
 
@@ -93,25 +87,23 @@ public final class AdoptCommand implements Callable<Integer> {
     private Results results;
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            AdoptReport report = adopt();
-            if (results.areJson()) {
-                results.print(report);
-                AdoptText.printRemarks(report, spec.commandLine().getErr());
-            } else {
-                AdoptText.print(report, out, spec.commandLine().getOut());
-            }
-            return Exit.DONE;
-        });
+    protected int run() {
+        AdoptReport report = adopt();
+        if (results.areJson()) {
+            terminal.json(report);
+            AdoptText.printRemarks(report, terminal.err());
+        } else {
+            AdoptText.print(report, out, terminal.out());
+        }
+        return Exit.DONE;
     }
 
     private AdoptReport adopt() {
         if (!Files.isDirectory(checkout)) {
-            throw new UserError(Exit.BAD_INPUT, checkout + " is not a folder; give the root of a checkout");
+            throw UserError.badInput(checkout + " is not a folder; give the root of a checkout");
         }
         if (Files.exists(out) && !Files.isDirectory(out)) {
-            throw new UserError(Exit.BAD_INPUT, "--out " + out + " is a file; give a folder");
+            throw UserError.badInput("--out " + out + " is a file; give a folder");
         }
         CheckoutStatus status = CheckoutStatus.of(checkout);
         RepositoryIndex index = index(status);
@@ -128,10 +120,8 @@ public final class AdoptCommand implements Callable<Integer> {
                 unitEnvironment);
         try {
             return Adoption.run(index, options, out, status.notes());
-        } catch (AdoptionException e) {
-            throw new UserError(Exit.BAD_INPUT, e.getMessage());
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot write the stacks to " + out + ": " + cause(e));
+            throw UserError.badInput("cannot write the stacks to " + out + ": " + cause(e));
         }
     }
 
@@ -145,7 +135,7 @@ public final class AdoptCommand implements Callable<Integer> {
         try {
             return RepositoryIndex.of(checkout, status.ignored());
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read " + checkout + ": " + cause(e));
+            throw UserError.badInput("cannot read " + checkout + ": " + cause(e));
         }
     }
 

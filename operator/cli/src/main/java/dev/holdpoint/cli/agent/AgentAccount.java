@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.agent;
 
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.kubernetes.KubeFailure;
@@ -50,11 +50,9 @@ final class AgentAccount {
         if (!agents.contains(name)) {
             agents.addAll(onRoster(client));
             if (!agents.contains(name)) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        Namespaces.AGENTS + " has no agent " + Sentences.visible(name)
-                                + (agents.isEmpty() ? "" : "; it has " + String.join(", ", agents))
-                                + ". To add one, run `holdpoint roster add` with its owner's login and --agent");
+                throw UserError.badInput(Namespaces.AGENTS + " has no agent " + Sentences.visible(name)
+                        + (agents.isEmpty() ? "" : "; it has " + String.join(", ", agents))
+                        + ". To add one, run `holdpoint roster add` with its owner's login and --agent");
             }
             KubeFailure.of(
                     "create the service account " + name,
@@ -67,10 +65,7 @@ final class AgentAccount {
     }
 
     private static List<String> onRoster(KubernetesClient client) {
-        return KubeFailure.of(
-                        "read the roster",
-                        () -> client.resources(ApproverRoster.class).list().getItems())
-                .stream()
+        return ClusterObjects.all(client, ApproverRoster.class).stream()
                 .flatMap(roster -> Stream.ofNullable(roster.getSpec().agents).flatMap(List::stream))
                 .filter(agent -> agent.account.startsWith(AgentNames.ACCOUNT))
                 .map(agent -> agent.account.substring(AgentNames.ACCOUNT.length()))
@@ -132,8 +127,7 @@ final class AgentAccount {
                 .filter(it -> it.startsWith(BINDING) && !it.equals(binding()))
                 .findFirst();
         if (other.isPresent()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     Sentences.visible(user + " already acts as another agent, through the RoleBinding " + other.get())
                             + "; create an identity for this agent alone");
         }

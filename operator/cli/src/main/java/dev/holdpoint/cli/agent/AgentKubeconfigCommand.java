@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.agent;
 
 import dev.holdpoint.api.AwsProfile;
-import dev.holdpoint.cli.ClusterOptions;
+import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.FileAccess;
@@ -24,33 +24,22 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code agent kubeconfig}: prints a kubeconfig with an agent's token or renewing login, and no other credential. */
 @Command(
         name = "kubeconfig",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints a kubeconfig for an agent's service account, with a new token or with a login that renews itself. Only an installer may do that.",
             "Exit 0; 2 when there is no such agent; 6 without permission."
         })
-final class AgentKubeconfigCommand implements Callable<Integer> {
+final class AgentKubeconfigCommand extends ClusterCommand {
     private static final String HEADER = "# The credential of a Holdpoint agent.\n";
     private static final int MOST_HOURS = 24 * 365;
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options = new ClusterOptions();
 
     @Parameters(paramLabel = "NAME", description = "the agent's service account in holdpoint-agents")
     private String name;
@@ -80,32 +69,30 @@ final class AgentKubeconfigCommand implements Callable<Integer> {
     private Path login;
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            if (hours < 1 || hours > MOST_HOURS) {
-                throw new UserError(Exit.BAD_INPUT, "--hours must be between 1 and " + MOST_HOURS);
-            }
-            if (Stream.of("--hours", "--aws-role", "--login")
-                            .filter(spec.commandLine().getParseResult()::hasMatchedOption)
-                            .count()
-                    > 1) {
-                throw new UserError(Exit.BAD_INPUT, "give only one of --hours, --aws-role and --login");
-            }
-            if (awsRole != null && !awsRole.matches(AwsProfile.ROLE)) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        "--aws-role takes the ARN of a role, such as arn:aws:iam::123456789012:role/agent");
-            }
-            try (KubernetesClient client = options.client()) {
-                AgentAccount account = AgentAccount.of(client, name);
-                Access access = awsRole == null && login == null ? byToken(account) : byLogin(account, client);
-                write(client.getKubernetesSerialization()
-                        .asYaml(kubeconfig(cluster(client.getConfiguration()), access.user())));
-                spec.commandLine().getErr().println(access.advice());
-                spec.commandLine().getErr().flush();
-            }
-            return Exit.DONE;
-        });
+    protected void checkArguments() {
+        if (hours < 1 || hours > MOST_HOURS) {
+            throw UserError.badInput("--hours must be between 1 and " + MOST_HOURS);
+        }
+        if (Stream.of("--hours", "--aws-role", "--login")
+                        .filter(parsed()::hasMatchedOption)
+                        .count()
+                > 1) {
+            throw UserError.badInput("give only one of --hours, --aws-role and --login");
+        }
+        if (awsRole != null && !awsRole.matches(AwsProfile.ROLE)) {
+            throw UserError.badInput(
+                    "--aws-role takes the ARN of a role, such as arn:aws:iam::123456789012:role/agent");
+        }
+    }
+
+    @Override
+    protected int run(KubernetesClient client) {
+        AgentAccount account = AgentAccount.of(client, name);
+        Access access = awsRole == null && login == null ? byToken(account) : byLogin(account, client);
+        write(client.getKubernetesSerialization()
+                .asYaml(kubeconfig(cluster(client.getConfiguration()), access.user())));
+        terminal.note(access.advice());
+        return Exit.DONE;
     }
 
     private record Access(AuthInfo user, String advice) {}
@@ -136,8 +123,7 @@ final class AgentKubeconfigCommand implements Callable<Integer> {
     private Access byLogin(AgentAccount account, KubernetesClient client) {
         RenewingLogin renewing = login != null
                 ? RenewingLogin.of(login, client)
-                : eks().orElseThrow(() -> new UserError(
-                                Exit.BAD_INPUT,
+                : eks().orElseThrow(() -> UserError.badInput(
                                 "--aws-role needs the cluster's name, and your kubeconfig does not sign in with `aws eks get-token`;"
                                         + " run `aws eks update-kubeconfig`, or use --login"))
                         .admit(awsRole, name);
@@ -163,15 +149,13 @@ final class AgentKubeconfigCommand implements Callable<Integer> {
 
     private void write(String kubeconfig) {
         if (file == null) {
-            spec.commandLine().getOut().print(kubeconfig);
-            spec.commandLine().getOut().flush();
+            terminal.data(kubeconfig);
             return;
         }
         try {
             // A mistyped path must not replace the user's own kubeconfig.
             if (Files.exists(file) && !Files.readString(file).startsWith(HEADER)) {
-                throw new UserError(
-                        Exit.BAD_INPUT, file + " exists, and this command did not write it; name another file");
+                throw UserError.badInput(file + " exists, and this command did not write it; name another file");
             }
             // The real path fails for a folder that does not exist, which is more likely a typing error.
             Path draft = FileAccess.createPrivate(
@@ -179,7 +163,7 @@ final class AgentKubeconfigCommand implements Callable<Integer> {
             Files.writeString(draft, HEADER + kubeconfig);
             Files.move(draft, file, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot write " + file + "; check that its folder exists and is yours");
+            throw UserError.badInput("cannot write " + file + "; check that its folder exists and is yours");
         }
     }
 
@@ -189,7 +173,7 @@ final class AgentKubeconfigCommand implements Callable<Integer> {
             try {
                 authority = Base64.getEncoder().encodeToString(Files.readAllBytes(Path.of(own.getCaCertFile())));
             } catch (IOException e) {
-                throw new UserError(Exit.BAD_INPUT, "cannot read the cluster's CA certificate " + own.getCaCertFile());
+                throw UserError.badInput("cannot read the cluster's CA certificate " + own.getCaCertFile());
             }
         }
         return new ClusterBuilder()

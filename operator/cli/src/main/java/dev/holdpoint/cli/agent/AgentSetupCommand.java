@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.agent;
 
 import dev.holdpoint.cli.AgentCredential;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.DoctorReport;
@@ -8,32 +9,24 @@ import dev.holdpoint.cli.hook.CodingAgent;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.cli.workstation.Login;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code agent setup}: configures the coding agents that work in a repository. */
 @Command(
         name = "setup",
-        mixinStandardHelpOptions = true,
         description = {
             "Adds Holdpoint to the settings of a repository's coding agents, and a section to AGENTS.md."
                     + " Keeps everything else in those files, and says when an agent would still run without the hook.",
             "Exit 0; 2 when a file cannot be edited."
         })
-final class AgentSetupCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class AgentSetupCommand extends CliCommand {
     @Parameters(paramLabel = "DIR", arity = "0..1", description = "the project (default: this Git repository's root)")
     private Path folder;
 
@@ -62,7 +55,7 @@ final class AgentSetupCommand implements Callable<Integer> {
             names = "--user",
             description = "write your own settings instead, so that the hook also runs in subfolders and new checkouts;"
                     + " it acts only in repositories that are set up")
-    private boolean user;
+    private boolean forUser;
 
     @Option(
             names = "--allow-tools",
@@ -80,51 +73,46 @@ final class AgentSetupCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            Optional<Path> project = project();
-            Path root = project.orElse(login.home());
-            ConfigFiles files = new ConfigFiles(root);
-            List<CodingAgent> agents = named.isEmpty() ? detected(files) : named;
-            HoldpointProgram program =
-                    HoldpointProgram.of(Optional.ofNullable(command), Programs.of(login.environment()));
-            McpEntries server = new McpEntries(program, kubeconfig != null, allowTools);
-            for (CodingAgent agent : agents) {
-                AgentFiles place = user ? AgentFiles.ofUser(agent, login) : AgentFiles.ofProject(agent);
-                HookEntries.addTo(files, place, program);
-                server.addTo(files, place);
-            }
-            if (!user) {
-                AgentInstructions.addTo(files, agents);
-            }
-            if (kubeconfig != null) {
-                recordKubeconfig(files, root);
-            }
-            PrintWriter out = spec.commandLine().getOut();
-            write(files, out, program.programs().windows());
-            if (!dryRun) {
-                out.print(new DoctorReport(new AgentFindings(login, project).of(agents), true)
-                        .lines(finding -> finding.remedy().isPresent()));
-            }
-            out.flush();
-            return Exit.DONE;
-        });
+    protected int run() {
+        Optional<Path> project = project();
+        Path root = project.orElse(login.home());
+        ConfigFiles files = new ConfigFiles(root);
+        List<CodingAgent> agents = named.isEmpty() ? detected(files) : named;
+        HoldpointProgram program = HoldpointProgram.of(Optional.ofNullable(command), Programs.of(login.environment()));
+        McpEntries server = new McpEntries(program, kubeconfig != null, allowTools);
+        for (CodingAgent agent : agents) {
+            AgentFiles place = forUser ? AgentFiles.ofUser(agent, login) : AgentFiles.ofProject(agent);
+            HookEntries.addTo(files, place, program);
+            server.addTo(files, place);
+        }
+        if (!forUser) {
+            AgentInstructions.addTo(files, agents);
+        }
+        if (kubeconfig != null) {
+            recordKubeconfig(files, root);
+        }
+        write(files, program.programs().windows());
+        if (!dryRun) {
+            terminal.print(new DoctorReport(new AgentFindings(login, project).of(agents), true)
+                    .lines(finding -> finding.remedy().isPresent()));
+        }
+        return Exit.DONE;
     }
 
-    private void write(ConfigFiles files, PrintWriter out, boolean windows) {
+    private void write(ConfigFiles files, boolean windows) {
         for (String name : files.changed().keySet()) {
             String verb = files.exists(name) ? "update" : "create";
             if (!dryRun) {
                 files.write(name);
             }
-            out.println((dryRun ? "would " + verb : verb + "d") + " " + name);
+            terminal.say((dryRun ? "would " + verb : verb + "d") + " " + name);
         }
         if (files.changed().isEmpty()) {
-            out.println("Already set up; nothing changed.");
+            terminal.say("Already set up; nothing changed.");
         } else if (!dryRun) {
-            out.println("Restart the agent, and accept the new settings when it asks.");
+            terminal.say("Restart the agent, and accept the new settings when it asks.");
             if (windows) {
-                out.println("A new MCP entry starts Holdpoint through `cmd /c`, which works only on Windows.");
+                terminal.say("A new MCP entry starts Holdpoint through `cmd /c`, which works only on Windows.");
             }
         }
     }
@@ -133,36 +121,33 @@ final class AgentSetupCommand implements Callable<Integer> {
     private Optional<Path> project() {
         if (folder == null) {
             Optional<Path> checkout = AgentFiles.checkout();
-            if (checkout.isEmpty() && !user) {
-                throw new UserError(Exit.BAD_INPUT, "this is not a Git repository; name the project's folder");
+            if (checkout.isEmpty() && !forUser) {
+                throw UserError.badInput("this is not a Git repository; name the project's folder");
             }
             return checkout;
         }
         if (!Files.isDirectory(folder)) {
-            throw new UserError(Exit.BAD_INPUT, folder + " is not a folder; name the root of your repository");
+            throw UserError.badInput(folder + " is not a folder; name the root of your repository");
         }
         try {
             return Optional.of(folder.toRealPath());
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read " + folder + "; check its permissions");
+            throw UserError.badInput("cannot read " + folder + "; check its permissions");
         }
     }
 
     private List<CodingAgent> detected(ConfigFiles files) {
-        List<CodingAgent> found = user ? AgentFiles.installed(login) : AgentFiles.usedIn(files);
+        List<CodingAgent> found = forUser ? AgentFiles.installed(login) : AgentFiles.usedIn(files);
         if (found.isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    (user ? "no installed agent was found" : "the project has no agent's files")
-                            + "; name yours with --for claude,codex,copilot,cursor,gemini");
+            throw UserError.badInput((forUser ? "no installed agent was found" : "the project has no agent's files")
+                    + "; name yours with --for claude,codex,copilot,cursor,gemini");
         }
         return found;
     }
 
     private void recordKubeconfig(ConfigFiles files, Path root) {
         if (!Files.isRegularFile(kubeconfig)) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "there is no file " + kubeconfig + "; `holdpoint agent kubeconfig` writes one");
+            throw UserError.badInput("there is no file " + kubeconfig + "; `holdpoint agent kubeconfig` writes one");
         }
         AgentCredential credential = new AgentCredential(login.environment());
         files.edit(

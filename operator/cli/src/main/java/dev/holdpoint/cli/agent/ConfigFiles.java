@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.agent;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -56,7 +55,7 @@ final class ConfigFiles {
         try {
             config.at("");
         } catch (NotEditable e) {
-            throw new UserError(Exit.BAD_INPUT, name + ": " + e.getMessage());
+            throw UserError.badInput(name + ": " + e.getMessage());
         }
         return config;
     }
@@ -77,10 +76,8 @@ final class ConfigFiles {
                 changed.put(name, mark + after.replace("\n", lineEnd));
             }
         } catch (NotEditable e) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    name + ": " + e.getMessage() + ". Nothing was written. Correct the file, or add this by hand:\n\n"
-                            + edit.apply(""));
+            throw UserError.badInput(name + ": " + e.getMessage()
+                    + ". Nothing was written. Correct the file, or add this by hand:\n\n" + edit.apply(""));
         }
     }
 
@@ -115,8 +112,7 @@ final class ConfigFiles {
                 Files.writeString(file, changed.get(name));
             }
         } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "cannot write " + file + "; check its folder and permissions, and run this again");
+            throw UserError.badInput("cannot write " + file + "; check its folder and permissions, and run this again");
         }
     }
 
@@ -140,10 +136,9 @@ final class ConfigFiles {
             }
             return text;
         } catch (CharacterCodingException e) {
-            throw new UserError(Exit.BAD_INPUT, name + " is not UTF-8; save it as UTF-8. Nothing was written.");
+            throw UserError.badInput(name + " is not UTF-8; save it as UTF-8. Nothing was written.");
         } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "cannot read " + name + "; check its permissions. Nothing was written.");
+            throw UserError.badInput("cannot read " + name + "; check its permissions. Nothing was written.");
         }
     }
 }

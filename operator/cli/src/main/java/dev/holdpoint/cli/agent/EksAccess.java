@@ -1,15 +1,13 @@
 package dev.holdpoint.cli.agent;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.host.ProgramCall;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.ExecConfig;
 import io.fabric8.kubernetes.api.model.ExecConfigBuilder;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,20 +32,16 @@ record EksAccess(ExecConfig installer) {
     RenewingLogin admit(String role, String agent) {
         String user = AgentNames.LOGIN + agent;
         // If the lookup fails for another reason than a missing entry, the creation reports it.
-        String mapped = userName(Redirect.DISCARD, "describe-access-entry", "--principal-arn", role)
-                .or(() ->
-                        userName(Redirect.INHERIT, "create-access-entry", "--principal-arn", role, "--username", user))
+        String mapped = userName(false, "describe-access-entry", "--principal-arn", role)
+                .or(() -> userName(true, "create-access-entry", "--principal-arn", role, "--username", user))
                 .orElseThrow(
-                        () -> new UserError(
-                                Exit.BAD_INPUT,
+                        () -> UserError.badInput(
                                 "`aws eks create-access-entry` failed for " + role
                                         + "; see its message above. The role must exist, the cluster's"
                                         + " authentication mode must include API, and you need eks:DescribeAccessEntry and eks:CreateAccessEntry"));
         if (!mapped.equals(user)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    role + " already signs in to this cluster as " + Sentences.visible(mapped)
-                            + "; create a role for this agent alone");
+            throw UserError.badInput(role + " already signs in to this cluster as " + Sentences.visible(mapped)
+                    + "; create a role for this agent alone");
         }
         return new RenewingLogin(
                 user,
@@ -59,22 +53,21 @@ record EksAccess(ExecConfig installer) {
     }
 
     /** The user name in the access entry that a command returns; empty if the command fails. */
-    private Optional<String> userName(Redirect errors, String... command) {
+    private Optional<String> userName(boolean showErrors, String... command) {
         List<String> words = onCluster(command);
         words.addFirst(Programs.ofProcess().startable(installer.getCommand()));
         words.addAll(option("--profile"));
         words.addAll(List.of("--query", "accessEntry.username", "--output", "text"));
-        ProcessBuilder builder =
-                new ProcessBuilder(words).redirectInput(Redirect.INHERIT).redirectError(errors);
+        ProgramCall aws = new ProgramCall(words).sharing(true, showErrors);
         Stream.ofNullable(installer.getEnv())
                 .flatMap(List::stream)
-                .forEach(it -> builder.environment().put(it.getName(), Objects.toString(it.getValue(), "")));
+                .forEach(it -> aws.environment().put(it.getName(), Objects.toString(it.getValue(), "")));
         try {
-            Process aws = builder.start();
-            String output = new String(aws.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            return aws.onExit().join().exitValue() == 0 ? Optional.of(output) : Optional.empty();
+            return Optional.of(aws.run())
+                    .filter(it -> it.exit() == 0)
+                    .map(it -> it.output().strip());
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot run " + words.getFirst() + "; install the AWS CLI");
+            throw UserError.badInput("cannot run " + words.getFirst() + "; install the AWS CLI");
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.agent;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.host.Programs;
@@ -20,8 +19,7 @@ record HoldpointProgram(String name, boolean chosen, Programs programs) {
         String name = command.map(file -> file.toAbsolutePath().normalize().toString())
                 .orElse("holdpoint");
         if (isMissing(name, programs)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     command.isPresent()
                             ? "--command: " + command.get() + " is not an executable file"
                             : "`holdpoint` is not on the PATH, so the hook would block every command; link it into a folder of"

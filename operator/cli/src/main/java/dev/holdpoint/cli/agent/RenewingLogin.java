@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.agent;
 
 import dev.holdpoint.cli.ClusterOptions;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.EksSession;
 import dev.holdpoint.core.intake.AgentNames;
@@ -67,6 +66,6 @@ record RenewingLogin(String user, ExecConfig plugin) {
     }
 
     private static UserError wrong(Path kubeconfig, String problem) {
-        return new UserError(Exit.BAD_INPUT, "--login " + kubeconfig + " " + Sentences.visible(problem));
+        return UserError.badInput("--login " + kubeconfig + " " + Sentences.visible(problem));
     }
 }

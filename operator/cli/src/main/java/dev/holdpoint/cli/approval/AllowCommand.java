@@ -4,45 +4,34 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.cli.clone.GitWork;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.PlanAllowance;
-import dev.holdpoint.core.approval.SignatureCheck;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
-import dev.holdpoint.review.text.Sentences;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code allow}: signs the permission to plan a commit that has new capabilities. */
 @Command(
-        mixinStandardHelpOptions = true,
         description = {
             "Shows a change's edits and new capabilities, then signs and pushes the permission to plan that commit with the stack's credentials."
                     + " The plan still needs its approvals. The cluster is needed only to list the capabilities.",
             "Exit 0 when the commit is allowed; 2 for bad input or a git that cannot sign; 4 when you may not allow it, it has changed,"
                     + " or you said no; 5 when the remote is away; 6 when it does not let you push."
         })
-public final class AllowCommand implements Callable<Integer> {
-    private final UserSession user;
-
-    @Spec
-    private CommandSpec spec;
-
+public final class AllowCommand extends CliCommand {
     @Parameters(paramLabel = "CHANGE", description = ChangeResolver.CHANGE)
     private String change;
 
@@ -59,26 +48,22 @@ public final class AllowCommand implements Callable<Integer> {
     private ClusterOptions cluster = new ClusterOptions();
 
     public AllowCommand(UserSession user) {
-        this.user = user;
+        super(user);
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, this::allow);
-    }
-
-    private int allow() {
+    protected int run() {
         if (read != null && !read.matches("[0-9a-f]{12,64}")) {
-            throw new UserError(Exit.BAD_INPUT, "--commit takes at least the first 12 digits of the commit's ID");
+            throw UserError.badInput("--commit takes at least the first 12 digits of the commit's ID");
         }
         TagSigner signer = signing.signer(user);
-        ChangeName name = ChangeResolver.of(signer.remote(), spec).unallowed(change);
+        ChangeName name = ChangeResolver.of(signer.remote(), terminal).unallowed(change);
         GitWork git = signer.remote().git();
         String commit = changeCommit(git, signer.remote().fetch(name));
         showEdits(git, commit);
         permission(name, commit).ifPresent(it -> showCapabilities(it, signer.person()));
         confirm(name, commit);
-        say("Allowed as " + signer.person() + ", with the tag " + sign(signer, name, commit)
+        terminal.say("Allowed as " + signer.person() + ", with the tag " + sign(signer, name, commit)
                 + ". The plan still needs approval.");
         return Exit.DONE;
     }
@@ -86,15 +71,15 @@ public final class AllowCommand implements Callable<Integer> {
     /** An earlier round's review may be on top of the commit with the edits. */
     private static String changeCommit(GitWork git, String head) {
         boolean review = git.run("cat-file", "commit", head).contains("\nHoldpoint-Plan-SHA256: ");
-        return review ? git.run("rev-parse", head + "^").strip() : head;
+        return review ? git.value("rev-parse", head + "^") : head;
     }
 
     private void showEdits(GitWork git, String commit) {
         // Without --text, one NUL byte would hide a script.
         String diff = git.run("diff-tree", "-p", "--text", commit + "^", commit);
-        say("Commit " + commit + (diff.isEmpty() ? " edits no file." : ":"));
-        diff.replace("\t", "    ").replace("\r\n", "\n").lines().forEach(this::say);
-        say("");
+        terminal.say("Commit " + commit + (diff.isEmpty() ? " edits no file." : ":"));
+        diff.replace("\t", "    ").replace("\r\n", "\n").lines().forEach(terminal::say);
+        terminal.say("");
     }
 
     /** Empty if the cluster cannot be read: approvers need no account there. */
@@ -103,45 +88,38 @@ public final class AllowCommand implements Callable<Integer> {
         try (StateClient client = cluster.connect()) {
             status = client.change(name.namespace(), name.name())
                     .map(InfrastructureChange::getStatus)
-                    .orElseThrow(() -> new UserError(Exit.BAD_INPUT, "the selected cluster does not have this change"));
+                    .orElseThrow(() -> UserError.badInput("the selected cluster does not have this change"));
         } catch (UserError | Unavailable | Stalled e) {
-            say("The new capabilities cannot be listed: " + e.getMessage());
-            say(
+            terminal.say("The new capabilities cannot be listed: " + e.getMessage());
+            terminal.say(
                     "Read them in the pull request's comment. Those from the base branch or a module are not in the edits above.");
             return Optional.empty();
         }
         if (status.permission == null || !commit.equals(status.permission.commit)) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "this commit is not waiting for permission; see `holdpoint status " + name + cluster.flags() + "`");
         }
         return Optional.of(status.permission);
     }
 
     private void showCapabilities(PermissionStatus permission, String person) {
-        say("The plan would use these new capabilities with the stack's credentials:");
-        permission.capabilities.forEach(it -> say("  " + it.address + ": " + it.saw));
+        terminal.say("The plan would use these new capabilities with the stack's credentials:");
+        permission.capabilities.forEach(it -> terminal.say("  " + it.address + ": " + it.saw));
         if (!permission.eligible.contains(person)) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    person + " may not approve this change, and so may not allow it. "
-                            + (permission.eligible.isEmpty()
-                                    ? "Nobody on the roster may."
-                                    : "Ask " + String.join(" or ", permission.eligible) + "."));
+            throw UserError.refused(person + " may not approve this change, and so may not allow it. "
+                    + (permission.eligible.isEmpty()
+                            ? "Nobody on the roster may."
+                            : "Ask " + String.join(" or ", permission.eligible) + "."));
         }
     }
 
     private void confirm(ChangeName name, String commit) {
-        if (read == null
-                ? user.ask(spec, "Allow this commit to be planned? [y/N] ").matches("(?i)y|yes")
-                : commit.startsWith(read)) {
+        if (read == null ? terminal.confirms("Allow this commit to be planned?") : commit.startsWith(read)) {
             return;
         }
-        throw new UserError(
-                Exit.REFUSED,
-                (read == null ? "" : "the change is not at commit " + read + ", so ")
-                        + "nothing was pushed. To allow the commit above, run:\n  "
-                        + CommandText.allow(name.toString(), commit) + signing.flags() + cluster.flags());
+        throw UserError.refused((read == null ? "" : "the change is not at commit " + read + ", so ")
+                + "nothing was pushed. To allow the commit above, run:\n  "
+                + CommandText.allow(name.toString(), commit) + signing.flags() + cluster.flags());
     }
 
     private static String sign(TagSigner signer, ChangeName name, String commit) {
@@ -156,13 +134,6 @@ public final class AllowCommand implements Callable<Integer> {
                 List.of(ref),
                 commit,
                 "allow\n",
-                tag -> PlanAllowance.signature(prefix, commit, tag) instanceof Parsed.Bad<SignatureCheck.Good>(var why)
-                        ? Optional.of(why)
-                        : Optional.empty());
-    }
-
-    private void say(String line) {
-        spec.commandLine().getOut().println(Sentences.visible(line));
-        spec.commandLine().getOut().flush();
+                tag -> PlanAllowance.signature(prefix, commit, tag).problem());
     }
 }

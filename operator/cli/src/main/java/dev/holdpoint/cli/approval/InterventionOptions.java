@@ -1,14 +1,11 @@
 package dev.holdpoint.cli.approval;
 
-import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.core.approval.InterventionRequest;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.RosterHistory;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +14,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** What {@code stop}, {@code pause} and {@code resume} share: each signs a request, and waits until the ledger has it. */
@@ -41,8 +37,7 @@ final class InterventionOptions {
 
     String reason() {
         if (!InterventionRequest.REASON.matcher(reason.strip()).matches() || reason.contains("-----BEGIN ")) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "--reason must be one line of at most 200 ASCII characters, because a signed tag allows no others");
         }
         return reason.strip();
@@ -65,32 +60,18 @@ final class InterventionOptions {
                 commit,
                 request.message(),
                 tag -> InterventionRequest.signer(tag, roster, stack, Instant.now())
-                                instanceof Parsed.Bad<String>(var why)
-                        ? Optional.of(why)
-                        : Optional.empty());
+                        .problem());
         return ref;
     }
 
     /** Polls the ledger until it has the result; empty at the time limit. */
     <T> Optional<T> await(ChangeRemote remote, Function<History, Optional<T>> result) {
-        long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
-        Optional<T> found = result.apply(remote.ledger());
-        while (found.isEmpty() && System.nanoTime() < end) {
-            Pause.of(POLL);
-            found = result.apply(remote.ledger());
-        }
-        return found;
+        return new Poller(POLL, Duration.ofSeconds(timeout)).find(() -> result.apply(remote.ledger()));
     }
 
     UserError unconfirmed(String what) {
-        return new UserError(
-                Exit.UNAVAILABLE,
+        return UserError.unavailable(
                 "your request is pushed, but the attestor has not recorded it within " + timeout + " s, so " + what
                         + ". The attestor must be running, and the stack's settings in force; check both with `holdpoint doctor`");
-    }
-
-    static void say(CommandSpec spec, String line) {
-        spec.commandLine().getOut().println(Sentences.visible(line));
-        spec.commandLine().getOut().flush();
     }
 }

@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.approval;
 
-import static dev.holdpoint.cli.approval.InterventionOptions.say;
-
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
@@ -17,29 +16,21 @@ import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.settings.RecordedStack;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code pause} and {@code resume}: sign the request, and wait until the ledger has it. */
 @Command(
-        mixinStandardHelpOptions = true,
         description = {
             "After `pause`, no further apply starts until somebody runs `resume`. A running apply, plans and approvals go on. Anyone who may"
                     + " approve the stack can sign either. Needs a clone, but no cluster.",
             "Exit 0 when the ledger has the request; 2 for bad input; 4 when you may not ask; 5 when it is not recorded yet; 6 when the"
                     + " remote does not let you push."
         })
-public final class PauseCommand implements Callable<Integer> {
-    private final UserSession user;
+public final class PauseCommand extends CliCommand {
     private final Action action;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "STACK", arity = "0..1", description = "default: all stacks of this clone's repository")
     private String stack = InterventionRequest.ALL_STACKS;
@@ -49,16 +40,12 @@ public final class PauseCommand implements Callable<Integer> {
 
     /** @param pause otherwise it resumes */
     public PauseCommand(UserSession user, boolean pause) {
-        this.user = user;
+        super(user);
         this.action = pause ? Action.PAUSE : Action.RESUME;
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, this::request);
-    }
-
-    private int request() {
+    protected int run() {
         String reason = options.reason();
         TagSigner signer = options.signing.signer(user);
         History before = signer.remote().ledger();
@@ -68,15 +55,13 @@ public final class PauseCommand implements Callable<Integer> {
                 .toList();
         List<String> stacks = isAll() ? known : List.of(stack);
         if (!known.containsAll(stacks)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "this repository has no stack " + stack + "; it has "
-                            + Excerpt.marked(String.join(", ", known), 1000));
+            throw UserError.badInput("this repository has no stack " + stack + "; it has "
+                    + Excerpt.marked(String.join(", ", known), 1000));
         }
         if (action == Action.RESUME
                 && stacks.stream()
                         .allMatch(it -> new Interventions(before).pause(it).isEmpty())) {
-            say(spec, (isAll() ? "No stack is paused." : "The stack " + stack + " is not paused."));
+            terminal.say((isAll() ? "No stack is paused." : "The stack " + stack + " is not paused."));
             return Exit.DONE;
         }
         InterventionRequest request = new InterventionRequest(action, stack, before.head(), reason);
@@ -91,20 +76,16 @@ public final class PauseCommand implements Callable<Integer> {
         Intervention entry = after.pauses().stream()
                 .filter(it -> it.request().equals(Optional.of(request)))
                 .findFirst()
-                .orElseThrow(() -> new UserError(
-                        Exit.UNAVAILABLE,
+                .orElseThrow(() -> UserError.unavailable(
                         "somebody paused or resumed applies at the same moment; run the command again"));
-        say(spec, entry.words() + ".");
+        terminal.say(entry.words() + ".");
         if (action == Action.PAUSE) {
             running(after, stacks)
-                    .forEach(change -> say(
-                            spec,
+                    .forEach(change -> terminal.say(
                             "The apply of " + change + " has started already. To interrupt it, run: holdpoint stop "
                                     + change + options.signing.flags()));
-            say(
-                    spec,
-                    "Plans and approvals go on. To continue, run: " + CommandText.resume(stack)
-                            + options.signing.flags());
+            terminal.say("Plans and approvals go on. To continue, run: " + CommandText.resume(stack)
+                    + options.signing.flags());
         }
         return Exit.DONE;
     }
@@ -126,17 +107,16 @@ public final class PauseCommand implements Callable<Integer> {
 
     /** The tag's target. It has no files and no parents, so it starts no CI and costs the roles no fetch of a history. */
     private static String emptyCommit(GitWork git) {
-        return git.run(
-                        "-c",
-                        "user.name=Holdpoint",
-                        "-c",
-                        "user.email=pause@holdpoint.invalid",
-                        "commit-tree",
-                        "--no-gpg-sign",
-                        "-m",
-                        "Pause or resume applies",
-                        git.run("mktree").strip())
-                .strip();
+        return git.value(
+                "-c",
+                "user.name=Holdpoint",
+                "-c",
+                "user.email=pause@holdpoint.invalid",
+                "commit-tree",
+                "--no-gpg-sign",
+                "-m",
+                "Pause or resume applies",
+                git.value("mktree"));
     }
 
     /** The ledger has its own copy. A forge may forbid the deletion, and the tag then stays without effect. */

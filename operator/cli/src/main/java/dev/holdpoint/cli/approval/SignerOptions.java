@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.approval;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
@@ -8,7 +7,6 @@ import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SshPublicKey;
 import java.nio.file.Files;
@@ -57,12 +55,13 @@ final class SignerOptions {
 
     TagSigner signer(UserSession user) {
         if (person != null && !PERSON.matcher(person).matches()) {
-            throw wrong("--as " + person + " is no name on a roster; expected lower-case letters, digits and -");
+            throw UserError.badInput(
+                    "--as " + person + " is no name on a roster; expected lower-case letters, digits and -");
         }
         Clone clone = new Clone(folder == null ? Path.of(".") : folder);
-        if (clone.git().attempt("remote", "get-url", remote).exit() != 0) {
-            throw wrong(clone.folder().toAbsolutePath().normalize() + " is no clone with a remote named " + remote
-                    + "; go to yours, or name it by --repo");
+        if (!clone.git().succeeds("remote", "get-url", remote)) {
+            throw UserError.badInput(clone.folder().toAbsolutePath().normalize() + " is no clone with a remote named "
+                    + remote + "; go to yours, or name it by --repo");
         }
         ChangeRemote origin = new ChangeRemote(clone, remote);
         Optional<String> configured = key == null ? gitKey(clone) : Optional.of(named().setting());
@@ -73,7 +72,7 @@ final class SignerOptions {
         }
         Roster roster = origin.roster()
                 .orElseThrow(
-                        () -> wrong(
+                        () -> UserError.badInput(
                                 "the branch holdpoint-ledger at " + remote
                                         + " has no roster in which to find your key. Check that this is the right clone, or pass --as and --key"));
         List<Candidate> preferred =
@@ -83,7 +82,7 @@ final class SignerOptions {
                 : List.of();
         return match(origin, roster, preferred)
                 .or(() -> match(origin, roster, others))
-                .orElseThrow(() -> wrong(
+                .orElseThrow(() -> UserError.badInput(
                         (key == null ? "neither user.signingkey nor a key in ~/.ssh is" : "the key " + key + " is not")
                                 + (person == null ? "" : " " + person + "'s")
                                 + " on the roster. Name your key with --key, or have it added to the roster"));
@@ -99,16 +98,14 @@ final class SignerOptions {
                 .toList();
         List<String> people = found.stream().map(TagSigner::person).distinct().toList();
         if (people.size() > 1) {
-            throw wrong("~/.ssh has keys of " + String.join(" and ", people) + "; say who you are with --as");
+            throw UserError.badInput(
+                    "~/.ssh has keys of " + String.join(" and ", people) + "; say who you are with --as");
         }
         return found.stream().findFirst();
     }
 
     private Candidate named() {
-        return switch (UserKey.read(key)) {
-            case Parsed.Ok<UserKey>(var own) -> Candidate.of(own);
-            case Parsed.Bad<UserKey>(var why) -> throw wrong("--key: " + why);
-        };
+        return Candidate.of(UserKey.read(key).orThrow(why -> UserError.badInput("--key: " + why)));
     }
 
     /** Empty if {@code user.signingkey} is not set, or is the ID of an OpenPGP key. */
@@ -139,9 +136,5 @@ final class SignerOptions {
                 .attempt("config", "--type=path", "--get", name)
                 .output()
                 .strip();
-    }
-
-    private static UserError wrong(String why) {
-        return new UserError(Exit.BAD_INPUT, why);
     }
 }

@@ -1,8 +1,7 @@
 package dev.holdpoint.cli.approval;
 
-import static dev.holdpoint.cli.approval.InterventionOptions.say;
-
 import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
@@ -21,29 +20,20 @@ import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.review.text.ObstacleText;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code stop}: signs the request to interrupt an apply, or to kill its engine, and waits for the apply's end. */
 @Command(
-        mixinStandardHelpOptions = true,
         description = {
             "Interrupts a change's apply, as one Ctrl-C does: the engine starts nothing new and stores the state, and the lock is freed."
                     + " Anyone who may approve the stack can sign this, also the change's author. Needs a clone, but no cluster.",
             "Exit 0 when the apply has ended; 2 for bad input; 4 when you may not stop it, or nothing is being applied; 5 when it has not"
                     + " ended yet; 6 when the remote does not let you push."
         })
-public final class StopCommand implements Callable<Integer> {
-    private final UserSession user;
-
-    @Spec
-    private CommandSpec spec;
-
+public final class StopCommand extends CliCommand {
     @Parameters(paramLabel = "CHANGE", description = ChangeResolver.CHANGE)
     private String change;
 
@@ -60,7 +50,7 @@ public final class StopCommand implements Callable<Integer> {
     private InterventionOptions options = new InterventionOptions();
 
     public StopCommand(UserSession user) {
-        this.user = user;
+        super(user);
     }
 
     private record Apply(ChangeName name, PlanApproved order) {
@@ -83,24 +73,18 @@ public final class StopCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, this::stop);
-    }
-
-    private int stop() {
+    protected int run() {
         String reason = options.reason();
         TagSigner signer = options.signing.signer(user);
-        List<ChangeName> names = ChangeResolver.of(signer.remote(), spec).all(change);
+        List<ChangeName> names = ChangeResolver.of(signer.remote(), terminal).all(change);
         History ledger = signer.remote().ledger();
         List<Apply> applies = names.stream()
                 .flatMap(name -> apply(name, ledger).stream())
                 .filter(apply -> isCurrent(signer.remote(), apply))
                 .toList();
         if (applies.isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    change + " has no apply that is queued or running; see `holdpoint why " + ShellWord.of(change)
-                            + "`. To keep a plan from being applied, use `holdpoint reject`");
+            throw UserError.refused(change + " has no apply that is queued or running; see `holdpoint why "
+                    + ShellWord.of(change) + "`. To keep a plan from being applied, use `holdpoint reject`");
         }
         if (kill) {
             confirmKill(applies, ledger);
@@ -142,15 +126,12 @@ public final class StopCommand implements Callable<Integer> {
 
     private void confirmKill(List<Apply> applies, History ledger) {
         if (applies.stream().anyMatch(apply -> apply.stops(ledger).isEmpty())) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    "the engine was not interrupted yet. First run: holdpoint stop " + ShellWord.of(change)
-                            + options.signing.flags());
+            throw UserError.refused("the engine was not interrupted yet. First run: holdpoint stop "
+                    + ShellWord.of(change) + options.signing.flags());
         }
-        say(spec, ObstacleText.KILL_WARNING);
-        if (!yes && !user.ask(spec, "Kill the engine? [y/N] ").matches("(?i)y|yes")) {
-            throw new UserError(
-                    Exit.REFUSED, "nothing was pushed. To kill the engine without this question, add --yes");
+        terminal.say(ObstacleText.KILL_WARNING);
+        if (!yes && !terminal.confirms("Kill the engine?")) {
+            throw UserError.refused("nothing was pushed. To kill the engine without this question, add --yes");
         }
     }
 
@@ -163,20 +144,16 @@ public final class StopCommand implements Callable<Integer> {
                                         || apply.stops(it).stream().anyMatch(stop -> stop.action() == wanted)))
                 .orElseThrow(() -> options.unconfirmed("the apply of " + apply.name() + " may still be running"));
         if (!recorded.ended(apply.uid())) {
-            say(spec, apply.name() + ": " + apply.stops(recorded).getLast().words() + ". Waiting for its end.");
+            terminal.say(apply.name() + ": " + apply.stops(recorded).getLast().words() + ". Waiting for its end.");
         }
         Optional<ChangeEnded> end = options.await(remote, apply::end);
         end.ifPresentOrElse(
-                it -> say(spec, apply.name() + " ended as " + it.end().phase() + ": " + it.message()), () -> {
-                    say(
-                            spec,
-                            "The apply has not ended yet. `holdpoint logs " + apply.name()
-                                    + " -f` shows what it is doing.");
+                it -> terminal.say(apply.name() + " ended as " + it.end().phase() + ": " + it.message()), () -> {
+                    terminal.say("The apply has not ended yet. `holdpoint logs " + apply.name()
+                            + " -f` shows what it is doing.");
                     if (!kill) {
-                        say(
-                                spec,
-                                "To kill the engine, run: "
-                                        + CommandText.kill(apply.name().toString()) + options.signing.flags());
+                        terminal.say("To kill the engine, run: "
+                                + CommandText.kill(apply.name().toString()) + options.signing.flags());
                     }
                 });
         return end.isPresent() ? Exit.DONE : Exit.UNAVAILABLE;

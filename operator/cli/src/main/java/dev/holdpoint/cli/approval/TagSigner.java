@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.approval;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
@@ -77,18 +76,15 @@ record TagSigner(ChangeRemote remote, String person, Optional<String> key, Optio
         List<String> names = names(refs);
         GitWork.Result signed = sign(names.getFirst(), tag.commit(), tag.message());
         if (signed.exit() != 0) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "git could not sign: " + signed.said() + "\nName your SSH key with --key; nothing was pushed");
         }
         Optional<String> objection = objection(refs.getFirst(), tag.check());
         if (objection.isPresent()) {
             remote.git().run("tag", "-d", names.getFirst());
             // Git 2.39 prints ssh-keygen's error and makes the tag all the same, without a signature.
-            throw new UserError(
-                    Exit.REFUSED,
-                    "git made a tag that would not count (" + objection.get() + "), and it is deleted again. "
-                            + signed.said() + "\nnothing was pushed");
+            throw UserError.refused("git made a tag that would not count (" + objection.get()
+                    + "), and it is deleted again. " + signed.said() + "\nnothing was pushed");
         }
         refs.stream().skip(1).forEach(other -> remote.git().run("update-ref", other, refs.getFirst()));
     }
@@ -97,7 +93,7 @@ record TagSigner(ChangeRemote remote, String person, Optional<String> key, Optio
         List<String> settings = new ArrayList<>(List.of("-c", "gpg.format=ssh"));
         key.ifPresent(it -> settings.addAll(List.of("-c", "user.signingkey=" + it)));
         // Git requires a tagger, which the verifier ignores.
-        if (remote.git().attempt("var", "GIT_COMMITTER_IDENT").exit() != 0) {
+        if (!remote.git().succeeds("var", "GIT_COMMITTER_IDENT")) {
             settings.addAll(List.of("-c", "user.name=" + person, "-c", "user.email=" + person + "@holdpoint.invalid"));
         }
         // In a file, because a command line of Windows is too short for the statement of many plans.
@@ -122,7 +118,7 @@ record TagSigner(ChangeRemote remote, String person, Optional<String> key, Optio
 
     private void push(List<String> refs, List<String> names) {
         String ref = refs.getFirst();
-        String line = remote.git().run("rev-parse", ref).strip() + "\t" + ref;
+        String line = remote.git().value("rev-parse", ref) + "\t" + ref;
         GitWork.Result pushed =
                 git(List.of("push", "-q", refs.size() == 1 ? "--no-atomic" : "--atomic", remote.name()), refs);
         if (pushed.exit() == 0) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.approval;
 
 import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
@@ -8,7 +9,6 @@ import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.review.text.PlanSummary;
@@ -18,34 +18,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code approve}, {@code reject} and {@code withdraw}: fetches, shows the review, asks, types {@code git tag -s} and
  * pushes. The same can be done with plain git.
  */
 @Command(
-        mixinStandardHelpOptions = true,
         description = {
             "Fetches the change and shows its review, asks which plan you read, signs your vote with your SSH key"
                     + " (git tag -s) and pushes it. Nothing is pushed that would not count.",
             "Exit 0 when it was pushed; 2 for bad input or a git that cannot sign; 4 when the plan is refused or you said"
                     + " no; 5 when the remote is away; 6 when it does not let you push."
         })
-public final class VoteCommand implements Callable<Integer> {
-    private final UserSession user;
-
+public final class VoteCommand extends CliCommand {
     private final String decision;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             paramLabel = "CHANGE",
@@ -76,8 +66,8 @@ public final class VoteCommand implements Callable<Integer> {
     }
 
     public VoteCommand(String decision, UserSession user) {
+        super(user);
         this.decision = decision;
-        this.user = user;
     }
 
     /**
@@ -89,18 +79,14 @@ public final class VoteCommand implements Callable<Integer> {
     private record Published(String head, String review, ApprovalStatement template, List<String> refusedBy) {}
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, this::vote);
-    }
-
-    private int vote() {
+    protected int run() {
         TagSigner signer = signing.signer(user);
-        Map<ChangeName, String> heads = signer.remote().fetchAll(resolve(ChangeResolver.of(signer.remote(), spec)));
+        Map<ChangeName, String> heads = signer.remote().fetchAll(resolve(ChangeResolver.of(signer.remote(), terminal)));
         List<ChangeName> names = covered(heads, signer.remote());
         List<CombinedStatement.Section> rounds = new ArrayList<>();
         for (ChangeName name : names) {
             Published preview = read(name, heads.get(name), signer.remote());
-            spec.commandLine().getErr().println(preview.review());
+            terminal.note(preview.review());
             if (!preview.refusedBy().isEmpty()) {
                 return stop(
                         Exit.REFUSED,
@@ -120,9 +106,7 @@ public final class VoteCommand implements Callable<Integer> {
         List<String> typed = List.of();
         if (decision.equals("approve")) {
             DataLossPrompt prompt = new DataLossPrompt(
-                    rounds.stream().map(CombinedStatement.Section::statement).toList(),
-                    confirmed,
-                    question -> user.ask(spec, question));
+                    rounds.stream().map(CombinedStatement.Section::statement).toList(), confirmed, terminal::ask);
             Optional<String> objection = prompt.objection();
             if (objection.isPresent()) {
                 return stop(Exit.REFUSED, objection.get());
@@ -130,11 +114,11 @@ public final class VoteCommand implements Callable<Integer> {
             typed = prompt.addresses();
         }
         String pushed =
-                new VoteTag(rounds, decision, typed).cast(signer, user.clock().instant(), this::note);
+                new VoteTag(rounds, decision, typed).cast(signer, user.clock().instant(), terminal::note);
         if (decision.equals("reject")) {
             requireOpen(rounds, signer.remote());
         }
-        spec.commandLine().getOut().println(decision + " signed and pushed as " + pushed);
+        terminal.say(decision + " signed and pushed as " + pushed);
         return Exit.DONE;
     }
 
@@ -149,7 +133,9 @@ public final class VoteCommand implements Callable<Integer> {
         if (planned.isEmpty()) {
             return all;
         }
-        all.stream().filter(it -> !planned.contains(it)).forEach(it -> note(it + " has no plan, and is left out."));
+        all.stream()
+                .filter(it -> !planned.contains(it))
+                .forEach(it -> terminal.note(it + " has no plan, and is left out."));
         return planned;
     }
 
@@ -157,34 +143,21 @@ public final class VoteCommand implements Callable<Integer> {
     private void requireOpen(List<CombinedStatement.Section> rounds, ChangeRemote remote) {
         if (remote.haveEnded(
                 rounds.stream().map(it -> it.statement().subject().uid()).toList())) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "the change has ended meanwhile, so this rejection may not count. If its pull request has a revision, reject that one");
         }
-    }
-
-    private void note(String line) {
-        spec.commandLine().getErr().println(line);
-        spec.commandLine().getErr().flush();
     }
 
     private Published read(ChangeName name, String head, ChangeRemote remote) {
         ApprovalStatement round = remote.round(name, head);
         String page = head + ":" + name.folder();
-        return switch (PlanSummary.refusedBy(remote.git().bytes("show", page + "plan.json"))) {
-            case Parsed.Ok<List<String>>(var rules) ->
-                new Published(head, remote.git().run("show", page + "REVIEW.md"), round, rules);
-            case Parsed.Bad<List<String>>(var why) ->
-                throw wrong("the plan.json of " + name + " cannot be read: " + why);
-        };
-    }
-
-    private CommandLine.ParameterException wrong(String why) {
-        return new CommandLine.ParameterException(spec.commandLine(), why);
+        List<String> rules = PlanSummary.refusedBy(remote.git().bytes("show", page + "plan.json"))
+                .orThrow(why -> UserError.badInput("the plan.json of " + name + " cannot be read: " + why));
+        return new Published(head, remote.git().run("show", page + "REVIEW.md"), round, rules);
     }
 
     private int stop(int exit, String why) {
-        spec.commandLine().getErr().println(why + "\nnothing was pushed");
+        terminal.note(why + "\nnothing was pushed");
         return exit;
     }
 
@@ -192,7 +165,7 @@ public final class VoteCommand implements Callable<Integer> {
         List<ChangeName> names =
                 changes.stream().flatMap(given -> resolver.all(given).stream()).toList();
         if (names.size() > PlanGroup.MAX_STACKS || Set.copyOf(names).size() < names.size()) {
-            throw wrong("name at most " + PlanGroup.MAX_STACKS + " changes, and each of them once");
+            throw UserError.badInput("name at most " + PlanGroup.MAX_STACKS + " changes, and each of them once");
         }
         return names;
     }
@@ -213,10 +186,8 @@ public final class VoteCommand implements Callable<Integer> {
     }
 
     private Optional<String> confirm(CombinedStatement plans) {
-        spec.commandLine()
-                .getErr()
-                .println(new String(plans.render(), StandardCharsets.US_ASCII) + "\nThe digest of these "
-                        + plans.sections().size() + " plans is " + plans.digest() + ".");
+        terminal.note(new String(plans.render(), StandardCharsets.US_ASCII) + "\nThe digest of these "
+                + plans.sections().size() + " plans is " + plans.digest() + ".");
         return isTyped(plans.digest(), "Type its first 12 digits to " + decision + " them all: ")
                 ? Optional.empty()
                 : Optional.of(
@@ -225,7 +196,7 @@ public final class VoteCommand implements Callable<Integer> {
 
     /** A bare "yes" is typed blind, so the voter names what they read by its first digits. */
     private boolean isTyped(Sha256 digest, String prompt) {
-        String typed = plan == null ? user.ask(spec, prompt) : plan;
+        String typed = plan == null ? terminal.ask(prompt) : plan;
         return typed.strip().length() >= 12 && digest.hex().startsWith(typed.strip());
     }
 }

@@ -63,7 +63,7 @@ record VoteTag(List<CombinedStatement.Section> rounds, String decision, List<Str
      */
     private static String free(GitWork git, String ref) {
         int n = 1;
-        while (git.attempt("rev-parse", "-q", "--verify", ref + "/" + n).exit() == 0) {
+        while (git.succeeds("rev-parse", "-q", "--verify", ref + "/" + n)) {
             n++;
         }
         return ref + "/" + n;

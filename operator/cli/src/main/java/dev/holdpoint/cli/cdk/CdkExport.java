@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.cdk;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.cdk.CloudAssembly.CdkStack;
@@ -16,7 +15,6 @@ import java.util.stream.Collectors;
 
 /** Decides which stacks an export has, which of them it imports, and which templates it uploads. Earlier decisions are kept. */
 final class CdkExport {
-
     private static final int MAX_BODY_BYTES = 51_200;
 
     private final ExportFolder folder;
@@ -33,8 +31,7 @@ final class CdkExport {
             List<String> created,
             List<String> imported) {
         if (app.stacks().isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "the app has no CloudFormation stack; check that `cdk list` prints one");
+            throw UserError.badInput("the app has no CloudFormation stack; check that `cdk list` prints one");
         }
         this.folder = folder;
         this.selection = selection.isEmpty() ? RootModuleText.selection(folder.text(ExportFolder.PROVIDER)) : selection;
@@ -42,29 +39,24 @@ final class CdkExport {
         this.created = matching(stacks, "--new", created);
         this.imported = matching(stacks, "--import", imported);
         if (!Collections.disjoint(this.created, this.imported)) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "--new and --import match the same stack; name each stack in only one of them");
+            throw UserError.badInput("--new and --import match the same stack; name each stack in only one of them");
         }
         List<String> refusals = new ArrayList<>(UnsupportedFeatures.ofApp(stacks, app.missingContext()));
         stacks.forEach(stack -> refusals.addAll(
                 UnsupportedFeatures.ofStack(stack, isImported(stack), source(stack) != TemplateSource.BODY)));
         if (!refusals.isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    "the app cannot be exported:"
-                            + refusals.stream()
-                                    .map(it -> "\n  " + Sentences.visible(it))
-                                    .collect(Collectors.joining()));
+            throw UserError.refused("the app cannot be exported:"
+                    + refusals.stream()
+                            .map(it -> "\n  " + Sentences.visible(it))
+                            .collect(Collectors.joining()));
         }
     }
 
     private static List<CdkStack> matching(List<CdkStack> all, String option, List<String> patterns) {
         for (String pattern : patterns) {
             if (all.stream().noneMatch(stack -> matches(pattern, stack))) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        Sentences.visible(option + " " + pattern + " matches no stack; choose from "
-                                + all.stream().map(CdkStack::path).collect(Collectors.joining(", "))));
+                throw UserError.badInput(Sentences.visible(option + " " + pattern + " matches no stack; choose from "
+                        + all.stream().map(CdkStack::path).collect(Collectors.joining(", "))));
             }
         }
         return all.stream()

@@ -1,34 +1,25 @@
 package dev.holdpoint.cli.cdk;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.review.text.Sentences;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code cdk export ASSEMBLY --to FOLDER}. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
         description = {
             "Writes the templates of a synthesized CDK app, and a root module that deploys them. Needs no cloud access.",
             "Exit 4 if the app uses an unsupported feature, or --check finds a difference."
         })
-final class CdkExportCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
+final class CdkExportCommand extends CliCommand {
     @Parameters(paramLabel = "ASSEMBLY", description = "the folder that cdk synth wrote, usually cdk.out")
     private Path assembly;
 
@@ -62,43 +53,35 @@ final class CdkExportCommand implements Callable<Integer> {
     private List<String> imported = new ArrayList<>();
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            CloudAssembly app = CloudAssembly.read(assembly);
-            try {
-                ExportFolder folder = ExportFolder.read(target);
-                return finish(folder, new CdkExport(app, folder, selection, created, imported));
-            } catch (IOException e) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        "cannot export to " + target + " (" + e.getMessage()
-                                + "); give a folder that you may write to");
-            }
-        });
+    protected int run() {
+        CloudAssembly app = CloudAssembly.read(assembly);
+        try {
+            ExportFolder folder = ExportFolder.read(target);
+            return finish(folder, new CdkExport(app, folder, selection, created, imported));
+        } catch (IOException e) {
+            throw UserError.badInput(
+                    "cannot export to " + target + " (" + e.getMessage() + "); give a folder that you may write to");
+        }
     }
 
     private int finish(ExportFolder folder, CdkExport export) throws IOException {
         Map<String, String> files = export.files();
         List<String> outdated = folder.differences(files);
-        PrintWriter out = spec.commandLine().getOut();
         if (outdated.isEmpty()) {
-            out.println("The export in " + target + " matches the app.");
+            terminal.say("The export in " + target + " matches the app.");
         } else if (check) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    "the export in " + target + " does not match the app: " + String.join(", ", outdated)
-                            + ". Run this command without --check, and commit the result.");
+            throw UserError.refused("the export in " + target + " does not match the app: "
+                    + String.join(", ", outdated) + ". Run this command without --check, and commit the result.");
         } else {
             folder.write(files);
             outdated.forEach(
-                    name -> out.println((files.containsKey(name) ? "Wrote " : "Removed ") + target.resolve(name)));
-            export.notes().forEach(note -> out.println(Sentences.visible(note)));
-            out.println(
+                    name -> terminal.say((files.containsKey(name) ? "Wrote " : "Removed ") + target.resolve(name)));
+            export.notes().forEach(terminal::say);
+            terminal.say(
                     folder.isNew()
                             ? "Next: commit the folder, and add it with `holdpoint stack add`, or with `holdpoint init` for a new installation."
                             : "Next: run `holdpoint propose`, or open a pull request. New assets must be published before the apply.");
         }
-        out.flush();
         return Exit.DONE;
     }
 }

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.TextEncoding;
 import java.io.IOException;
@@ -29,7 +27,6 @@ import java.util.regex.Pattern;
  * @param missingContext the keys of lookups for which the templates have dummy values
  */
 public record CloudAssembly(List<CdkStack> stacks, List<String> missingContext) {
-
     private static final String MANIFEST = "manifest.json";
     private static final Pattern ENVIRONMENT = Pattern.compile("aws://([\\w-]+)/([\\w-]+)");
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -62,8 +59,7 @@ public record CloudAssembly(List<CdkStack> stacks, List<String> missingContext) 
     public static CloudAssembly read(Path folder) {
         Path file = folder.resolve(MANIFEST);
         if (!Files.isRegularFile(file)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "there is no " + file + "; run `cdk synth`, and give the folder that it writes, usually cdk.out");
         }
         JsonNode manifest = parse(file, text(file));
@@ -149,14 +145,13 @@ public record CloudAssembly(List<CdkStack> stacks, List<String> missingContext) 
     /** The text of a file with LF line endings, whichever Git or an editor gave it. */
     static String text(Path file) {
         try {
-            return switch (TextEncoding.decode(Files.readAllBytes(file))) {
-                case Parsed.Ok<String>(var text) -> text.replace("\r\n", "\n");
-                case Parsed.Bad<String>(var reason) -> throw new UserError(Exit.BAD_INPUT, file + ": " + reason);
-            };
+            return TextEncoding.decode(Files.readAllBytes(file))
+                    .orThrow(reason -> UserError.badInput(file + ": " + reason))
+                    .replace("\r\n", "\n");
         } catch (NoSuchFileException e) {
             throw invalid(file, "the file is missing");
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read " + file + "; check that it is a file that you may read");
+            throw UserError.badInput("cannot read " + file + "; check that it is a file that you may read");
         }
     }
 
@@ -178,6 +173,6 @@ public record CloudAssembly(List<CdkStack> stacks, List<String> missingContext) 
     }
 
     private static UserError invalid(Path file, String cause) {
-        return new UserError(Exit.BAD_INPUT, file + ": " + Sentences.visible(cause) + "; run `cdk synth` again");
+        return UserError.badInput(file + ": " + Sentences.visible(cause) + "; run `cdk synth` again");
     }
 }

@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.cdk;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
  * @param files texts by file name
  */
 public record ExportFolder(Path path, Map<String, String> files) {
-
     /** Every export has this file. No stack's name starts with an underscore. */
     public static final String PROVIDER = "_provider.cdk.tf";
 
@@ -34,10 +32,8 @@ public record ExportFolder(Path path, Map<String, String> files) {
         }
         files.forEach((name, text) -> {
             if (name.endsWith(CONFIGURATION) && !text.contains(RootModuleText.HEADING)) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        path.resolve(name) + " was not written by an export; give it another ending than "
-                                + CONFIGURATION);
+                throw UserError.badInput(path.resolve(name)
+                        + " was not written by an export; give it another ending than " + CONFIGURATION);
             }
         });
         return new ExportFolder(path, files);

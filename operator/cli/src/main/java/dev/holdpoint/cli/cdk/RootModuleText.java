@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 
 /** The configuration files of an export, laid out as {@code terraform fmt} does. */
 final class RootModuleText {
-
     static final String HEADING = "# Written by `holdpoint cdk export`.";
 
     private static final String FIRST_LINE = HEADING + " Edit the CDK app, and export again.\n";

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 
 /** Finds the features of a CDK app that an export would deploy differently from {@code cdk deploy}, or that no review could read. */
 final class UnsupportedFeatures {
-
     private static final String SPLIT = " Export them to separate folders with --stack.";
     private static final int MAX_TEMPLATE_BYTES = 1 << 20;
 

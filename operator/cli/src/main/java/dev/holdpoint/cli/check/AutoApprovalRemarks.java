@@ -19,7 +19,6 @@ import java.util.Optional;
  * ledger, so these remarks never make {@code check} report that no approval is required.
  */
 record AutoApprovalRemarks(List<SpecFile<PolicySpec>> policies, Optional<StackSpec> stack, Instant now) {
-
     /** One sentence for each rule of each policy. */
     List<String> of(CheckInput seen, Verdict verdict) {
         List<String> remarks = new ArrayList<>();

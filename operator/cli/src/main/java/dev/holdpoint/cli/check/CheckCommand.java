@@ -1,6 +1,8 @@
 package dev.holdpoint.cli.check;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.review.text.ReviewModel;
@@ -8,33 +10,25 @@ import dev.holdpoint.review.text.RuleBook;
 import dev.holdpoint.review.text.SarifJson;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.review.text.VerdictJson;
-import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code check PLAN.json}: the verdict, by the same pure code as the operator's. */
 @Command(
-        mixinStandardHelpOptions = true,
         description = {
             "Checks a plan without a cluster.",
             "Exit 0: no approval needed; 3: approval required; 4: refused; 2: bad input."
         })
-public final class CheckCommand implements Callable<Integer> {
+public final class CheckCommand extends CliCommand {
     /** How results are printed. */
     enum Output {
         text,
         json,
         sarif
     }
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private PlanOptions input = new PlanOptions();
@@ -62,17 +56,11 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected int run() {
         if (explain != null) {
             return explained();
         }
-        ReviewModel model;
-        try {
-            model = input.judge();
-        } catch (PlanOptions.BadInput e) {
-            err().println(e.getMessage());
-            return Exit.BAD_INPUT;
-        }
+        ReviewModel model = input.judge();
         String text = switch (output) {
             case text -> new VerdictText(colour()).of(model);
             case json ->
@@ -84,11 +72,9 @@ public final class CheckCommand implements Callable<Integer> {
         };
         if (output != Output.text) {
             // These formats have no field for notes, and a guard that matches nothing must not go unseen.
-            model.unmatchedGuards().forEach(note -> err().println("Note: " + Sentences.visible(note) + "."));
+            model.unmatchedGuards().forEach(note -> terminal.note("Note: " + Sentences.visible(note) + "."));
         }
-        PrintWriter out = out();
-        out.print(text);
-        out.flush();
+        terminal.data(text);
         return exit(model);
     }
 
@@ -96,33 +82,14 @@ public final class CheckCommand implements Callable<Integer> {
      * Where no terminal is, nobody needs the classes that know about colours; they cost a tenth of the whole run. Java 22 to 24
      * always have a console, and there these classes find out as before.
      */
-    @SuppressWarnings("SystemConsoleNull")
-    private static boolean colour() {
-        return System.console() != null && Ansi.AUTO.enabled();
-    }
-
-    private PrintWriter out() {
-        return spec == null
-                ? new PrintWriter(System.out, true, System.out.charset())
-                : spec.commandLine().getOut();
-    }
-
-    private PrintWriter err() {
-        return spec == null
-                ? new PrintWriter(System.err, true, System.err.charset())
-                : spec.commandLine().getErr();
+    private boolean colour() {
+        return terminal.isInteractive() && Ansi.AUTO.enabled();
     }
 
     private int explained() {
-        Optional<String> page = RuleBook.page(explain);
-        if (page.isEmpty()) {
-            spec.commandLine()
-                    .getErr()
-                    .println("no rule is called '" + explain + "'; these are: " + String.join(", ", RuleBook.names()));
-            return Exit.BAD_INPUT;
-        }
-        spec.commandLine().getOut().print(page.get());
-        spec.commandLine().getOut().flush();
+        terminal.print(RuleBook.page(explain)
+                .orElseThrow(() -> UserError.badInput(
+                        "no rule is called '" + explain + "'; these are: " + String.join(", ", RuleBook.names()))));
         return Exit.DONE;
     }
 

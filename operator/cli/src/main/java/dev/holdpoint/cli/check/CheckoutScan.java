@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.check;
 
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.ScanFinding;
@@ -26,15 +27,13 @@ import java.util.stream.Stream;
  * @param offline whether modules from outside the repository are left unread
  */
 record CheckoutScan(ModuleFolders modules, boolean offline) {
-
     private static final Pattern CONFIGURATION = Pattern.compile("[^.].*\\.(tf|tofu)(\\.json)?");
 
     /**
      * @param stack with the checkout's path; empty if unknown
      * @param baseline the same root module before the change
      */
-    ScanResult of(Checkout checkout, Optional<StackSpec> stack, Optional<Checkout> baseline)
-            throws IOException, PlanOptions.BadInput {
+    ScanResult of(Checkout checkout, Optional<StackSpec> stack, Optional<Checkout> baseline) throws IOException {
         StackSpec given = stack.orElseGet(StackSpec::new);
         given.path = checkout.path();
         requireConfiguration(checkout, given);
@@ -48,23 +47,21 @@ record CheckoutScan(ModuleFolders modules, boolean offline) {
     }
 
     /** The same for a change from {@code baseline}, with the checks of its edits. */
-    ScanResult ofChange(Checkout checkout, StackSpec stack, Checkout baseline)
-            throws IOException, PlanOptions.BadInput {
+    ScanResult ofChange(Checkout checkout, StackSpec stack, Checkout baseline) throws IOException {
         ScanResult result = of(checkout, Optional.of(stack), Optional.of(baseline));
         List<EditFinding> edits =
                 result.report().isClean() ? CheckoutEdits.judge(baseline.root(), checkout.root(), stack) : List.of();
         return edits.isEmpty() ? result : refusedFiles(edits).withFiles(checkout::fromModule);
     }
 
-    private static void requireConfiguration(Checkout checkout, StackSpec stack)
-            throws IOException, PlanOptions.BadInput {
+    private static void requireConfiguration(Checkout checkout, StackSpec stack) throws IOException {
         Path folder = checkout.root().resolve(checkout.path());
         boolean unit = Files.exists(folder.resolve("terragrunt.hcl"));
         try (Stream<Path> files = Files.list(folder)) {
             if (files.noneMatch(file ->
                             CONFIGURATION.matcher(file.getFileName().toString()).matches())
                     && !(unit && stack.terragrunt != null)) {
-                throw new PlanOptions.BadInput(folder + " has no configuration: no .tf or .tofu file is in it. "
+                throw UserError.badInput(folder + " has no configuration: no .tf or .tofu file is in it. "
                         + (unit
                                 ? "It is a Terragrunt unit; give a stack that sets `terragrunt` with --stack."
                                 : "Name the folder of a root module."));
@@ -72,8 +69,7 @@ record CheckoutScan(ModuleFolders modules, boolean offline) {
         }
     }
 
-    private ScanResult withStack(Tree tree, StackSpec stack, Optional<Checkout> baseline)
-            throws IOException, PlanOptions.BadInput {
+    private ScanResult withStack(Tree tree, StackSpec stack, Optional<Checkout> baseline) throws IOException {
         ScanReport report = offline ? StaticScan.offline(tree, stack) : StaticScan.of(tree, stack);
         if (!report.isClean() || (baseline.isEmpty() && stack.capabilities == null)) {
             return new ScanResult(report, List.of());
@@ -103,7 +99,7 @@ record CheckoutScan(ModuleFolders modules, boolean offline) {
                 .toList();
     }
 
-    private Tree.Reading read(Checkout checkout, StackSpec stack) throws IOException, PlanOptions.BadInput {
+    private Tree.Reading read(Checkout checkout, StackSpec stack) throws IOException {
         Tree.Reading own = checkout.inputs(stack, true);
         return own instanceof Tree.Reading.Sound(Tree tree) && !(offline && modules.isEmpty())
                 ? modules.with(tree, stack, true, offline)

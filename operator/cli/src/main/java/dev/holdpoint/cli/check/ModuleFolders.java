@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.check;
 
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.LocalModuleDownloads;
-import dev.holdpoint.cli.check.PlanOptions.BadInput;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.ModulePackage;
@@ -44,7 +44,7 @@ final class ModuleFolders {
     }
 
     /** The same as {@link #with(Tree, StackSpec, boolean, boolean)}, with downloads. */
-    Tree.Reading with(Tree own, StackSpec stack, boolean all) throws BadInput {
+    Tree.Reading with(Tree own, StackSpec stack, boolean all) {
         return with(own, stack, all, false);
     }
 
@@ -53,9 +53,9 @@ final class ModuleFolders {
      *
      * @param all whether links and large files beside a configuration count, too
      * @param offline whether to leave out the modules that a stack with {@code moduleDownloads} does not list
-     * @throws BadInput when one that the stack lists is called and not given: nothing is judged without it
+     * @ when one that the stack lists is called and not given: nothing is judged without it
      */
-    Tree.Reading with(Tree own, StackSpec stack, boolean all, boolean offline) throws BadInput {
+    Tree.Reading with(Tree own, StackSpec stack, boolean all, boolean offline) {
         Map<String, List<TreeEntry>> given = new LinkedHashMap<>();
         for (Map.Entry<String, Path> one : folders.entrySet()) {
             given.put(one.getKey(), entries(one.getValue(), all));
@@ -74,10 +74,10 @@ final class ModuleFolders {
                     },
                     request -> offline ? Optional.empty() : download(stack, request));
         } catch (Stalled | Unavailable | NotYet e) {
-            throw new BadInput("not judged: a module cannot be downloaded: " + e.getMessage());
+            throw UserError.badInput("not judged: a module cannot be downloaded: " + e.getMessage());
         }
         if (!missing.isEmpty()) {
-            throw new BadInput("not judged: modules from elsewhere are called whose files are not at hand: "
+            throw UserError.badInput("not judged: modules from elsewhere are called whose files are not at hand: "
                     + String.join(", ", missing) + "; say where each lies with --module NAME=DIR");
         }
         return reading;
@@ -90,14 +90,14 @@ final class ModuleFolders {
         return downloads.get().apply(stack).get(request);
     }
 
-    private static List<TreeEntry> entries(Path folder, boolean all) throws BadInput {
+    private static List<TreeEntry> entries(Path folder, boolean all) {
         if (!Files.isDirectory(folder)) {
-            throw new BadInput(folder + " is no folder");
+            throw UserError.badInput(folder + " is no folder");
         }
         try {
             return FolderTree.entries(folder.toRealPath(), all);
         } catch (IOException e) {
-            throw new BadInput("cannot read " + folder + ": " + e.getMessage());
+            throw UserError.badInput("cannot read " + folder + ": " + e.getMessage());
         }
     }
 }

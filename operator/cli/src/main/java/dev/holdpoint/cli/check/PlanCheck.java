@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.check;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.plan.EffectCounts;
@@ -15,7 +14,7 @@ public final class PlanCheck {
 
     public static String json(Path plan) {
         if (!Files.isRegularFile(plan)) {
-            throw new UserError(Exit.BAD_INPUT, "there is no file " + plan);
+            throw UserError.badInput("there is no file " + plan);
         }
         try {
             ReviewModel model = new PlanOptions(plan.toAbsolutePath().toString()).judge();
@@ -23,10 +22,9 @@ public final class PlanCheck {
                     model.verdict(),
                     model.quorum(),
                     EffectCounts.of(model.seen().predicted()));
-        } catch (PlanOptions.BadInput e) {
+        } catch (UserError e) {
             // A parser's message could quote the file.
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     plan + " is not a readable plan in JSON. Write one with `terraform show -json tfplan > plan.json`"
                             + " (or tofu); `holdpoint check " + ShellWord.of(plan)
                             + "` says what is wrong with this one.");

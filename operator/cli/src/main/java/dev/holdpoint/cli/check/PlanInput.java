@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.check;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.review.engine.PlanJson;
@@ -30,13 +31,13 @@ final class PlanInput {
     private PlanInput() {}
 
     /** @param name of the file, for messages */
-    static Plan read(String name, InputStream raw) throws IOException, PlanOptions.BadInput {
+    static Plan read(String name, InputStream raw) throws IOException {
         InputStream in = TextEncoding.asUtf8(raw);
         byte[] head = in.readNBytes(HEAD);
         return switch (PlanJson.read(new SequenceInputStream(new ByteArrayInputStream(head), in))) {
             case PlanReading.Sound(var plan) -> plan;
             case PlanReading.Unreadable(var where, var why) ->
-                throw new PlanOptions.BadInput("the plan " + name + " cannot be read"
+                throw UserError.badInput("the plan " + name + " cannot be read"
                         + otherKind(new String(head, StandardCharsets.ISO_8859_1).strip(), why)
                                 .map(kind -> ": " + kind)
                                 .orElse(" (" + where + "): " + why));

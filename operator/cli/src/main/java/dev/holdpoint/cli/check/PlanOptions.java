@@ -5,6 +5,7 @@ import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.apply.Calendar;
 import dev.holdpoint.core.approval.Electorate;
 import dev.holdpoint.core.approval.Quorum;
@@ -97,15 +98,6 @@ public final class PlanOptions {
     @Mixin
     private PlanVoters voters = new PlanVoters();
 
-    /** Input that cannot be used: exit code 2. */
-    public static final class BadInput extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        BadInput(String message) {
-            super(message);
-        }
-    }
-
     /** The plan's file as a URI relative to where it is checked. */
     String place() {
         String name = plan.equals("-") ? "plan.json" : Path.of(plan).normalize().toString();
@@ -121,14 +113,14 @@ public final class PlanOptions {
     }
 
     /** Reads everything and judges it. */
-    ReviewModel judge() throws BadInput {
+    ReviewModel judge() {
         return judge(Optional.empty());
     }
 
     /** The same, where a second template or {@code cdk.out} folder may be given to compare the first with. */
-    ReviewModel judge(Optional<Path> proposed) throws BadInput {
+    ReviewModel judge(Optional<Path> proposed) {
         if (plan == null) {
-            throw new BadInput(
+            throw UserError.badInput(
                     "name a plan: the output of `terraform show -json` or `tofu show -json`, or - for standard"
                             + " input");
         }
@@ -209,12 +201,12 @@ public final class PlanOptions {
                         + String.join(", ", names) + ". ";
     }
 
-    private SpecFile<ChangeSpec> changeFile() throws BadInput {
+    private SpecFile<ChangeSpec> changeFile() {
         SpecFile<ChangeSpec> file = InputFiles.spec(change, "InfrastructureChange", ChangeSpec.class);
         boolean named = NAME.matcher(file.name()).matches()
                 && (file.namespace().isEmpty() || NAME.matcher(file.namespace()).matches());
         if (!named || file.spec().title == null || file.spec().reasoning == null || file.spec().requester == null) {
-            throw new BadInput(change + " contains a change without a valid name, title, reasoning or requester");
+            throw UserError.badInput(change + " contains a change without a valid name, title, reasoning or requester");
         }
         return file;
     }
@@ -231,15 +223,16 @@ public final class PlanOptions {
                 "holdpoint/" + namespace + "/" + file.name());
     }
 
-    private Map<String, GuardSpec> guards(Optional<String> stackName) throws BadInput {
+    private Map<String, GuardSpec> guards(Optional<String> stackName) {
         Map<String, GuardSpec> all = new TreeMap<>();
         for (Path file : guards) {
             for (SpecFile<GuardSpec> guard : InputFiles.specs(file, "DeletionGuard", GuardSpec.class)) {
                 if (stackName.isPresent() && !stackName.get().equals(guard.spec().stack)) {
-                    throw new BadInput(file + " guards the stack " + guard.spec().stack + ", not " + stackName.get());
+                    throw UserError.badInput(
+                            file + " guards the stack " + guard.spec().stack + ", not " + stackName.get());
                 }
                 if (all.put(guard.name(), guard.spec()) != null) {
-                    throw new BadInput(file + ": DeletionGuard '" + guard.name()
+                    throw UserError.badInput(file + ": DeletionGuard '" + guard.name()
                             + "' is given twice, and one would replace the other; give each guard its own name");
                 }
             }
@@ -247,7 +240,7 @@ public final class PlanOptions {
         return all;
     }
 
-    private Plan readPlan() throws BadInput {
+    private Plan readPlan() {
         try (InputStream in = plan.equals("-") ? System.in : Files.newInputStream(Path.of(plan))) {
             return PlanInput.read(plan, in);
         } catch (IOException e) {
@@ -255,12 +248,12 @@ public final class PlanOptions {
         }
     }
 
-    private StateFacts readState() throws BadInput {
+    private StateFacts readState() {
         return switch (StateJson.read(InputFiles.text(state).getBytes(StandardCharsets.UTF_8))) {
             case StateReading.Sound(var read) ->
                 new StateFacts.At(read, !read.managed().isEmpty());
             case StateReading.Unreadable(var where, var why) ->
-                throw new BadInput("the state " + state + " cannot be read (" + where + "): " + why);
+                throw UserError.badInput("the state " + state + " cannot be read (" + where + "): " + why);
         };
     }
 }

@@ -4,7 +4,7 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.check.PlanOptions.BadInput;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.RepoPath;
@@ -84,9 +84,9 @@ final class PlanOrigin {
         }
     }
 
-    Given read(Plan plan, Optional<StackSpec> given) throws BadInput {
+    Given read(Plan plan, Optional<StackSpec> given) {
         if (base != null && head == null) {
-            throw new BadInput("--base is compared with --head, which is missing");
+            throw UserError.badInput("--base is compared with --head, which is missing");
         }
         StackSpec stack = given.orElseGet(StackSpec::new);
         Optional<Tree> after = head == null ? Optional.empty() : Optional.of(tree(head, stack));
@@ -95,7 +95,7 @@ final class PlanOrigin {
             PlanContents contents = contents(stack);
             Optional<String> other = contents.outline().contradictedBy(PlanOutline.of(plan));
             if (other.isPresent()) {
-                throw new BadInput("the JSON was not rendered from " + planFile + ": " + other.get()
+                throw UserError.badInput("the JSON was not rendered from " + planFile + ": " + other.get()
                         + "; render it again: terraform show -json " + planFile);
             }
             engine(
@@ -133,11 +133,11 @@ final class PlanOrigin {
         }
     }
 
-    private PlanContents contents(StackSpec stack) throws BadInput {
+    private PlanContents contents(StackSpec stack) {
         return switch (EngineFormats.foreignPlanFile(InputFiles.bytes(planFile), path(stack))) {
             case Formats.PlanFileReading.Opened(var contents) -> contents;
             case Formats.PlanFileReading.Refused(var why) ->
-                throw new BadInput("the plan file " + planFile + " cannot be read: " + why);
+                throw UserError.badInput("the plan file " + planFile + " cannot be read: " + why);
         };
     }
 
@@ -145,22 +145,23 @@ final class PlanOrigin {
         return Objects.requireNonNullElse(stack.path, "");
     }
 
-    private Tree tree(Path folder, StackSpec stack) throws BadInput {
+    private Tree tree(Path folder, StackSpec stack) {
         if (!Files.isDirectory(folder.resolve(path(stack)))) {
-            throw new BadInput(folder.resolve(path(stack)) + " is no folder; " + folder + " is to be the repository"
-                    + (path(stack).isEmpty() ? "" : ", and the stack's path is " + path(stack)));
+            throw UserError.badInput(
+                    folder.resolve(path(stack)) + " is no folder; " + folder + " is to be the repository"
+                            + (path(stack).isEmpty() ? "" : ", and the stack's path is " + path(stack)));
         }
         try {
             Tree.Reading own = new Checkout(folder.toRealPath(), path(stack)).inputs(stack, false);
             return switch (own instanceof Tree.Reading.Sound(var tree) ? modules.with(tree, stack, false) : own) {
                 case Tree.Reading.Sound(var tree) -> tree;
                 case Tree.Reading.Refused(var findings) ->
-                    throw new BadInput(folder + " cannot be compared: "
+                    throw UserError.badInput(folder + " cannot be compared: "
                             + findings.getFirst().path() + ": "
                             + findings.getFirst().saw());
             };
         } catch (IOException e) {
-            throw new BadInput("cannot read " + folder + ": " + e.getMessage());
+            throw UserError.badInput("cannot read " + folder + ": " + e.getMessage());
         }
     }
 }

@@ -2,8 +2,8 @@ package dev.holdpoint.cli.check;
 
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.RosterSpec;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Electorate;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.settings.CanonicalSettings;
@@ -22,7 +22,7 @@ final class PlanVoters {
     private Path roster;
 
     /** For people; empty without a roster. */
-    List<String> remarks(Electorate.Question asked) throws PlanOptions.BadInput {
+    List<String> remarks(Electorate.Question asked) {
         if (roster == null) {
             return List.of();
         }
@@ -38,17 +38,16 @@ final class PlanVoters {
     }
 
     /** The quorum under the roster; that of the policies without one. */
-    Quorum effective(Quorum byPolicy) throws PlanOptions.BadInput {
+    Quorum effective(Quorum byPolicy) {
         return roster == null ? byPolicy : read().effective(byPolicy);
     }
 
-    private Roster read() throws PlanOptions.BadInput {
+    private Roster read() {
         ApproverRoster object = new ApproverRoster();
         object.setSpec(
                 InputFiles.spec(roster, "ApproverRoster", RosterSpec.class).spec());
-        return switch (new CanonicalSettings().roster(object)) {
-            case Parsed.Ok<Roster>(var sound) -> sound;
-            case Parsed.Bad<Roster>(var why) -> throw new PlanOptions.BadInput(roster + " has no valid roster: " + why);
-        };
+        return new CanonicalSettings()
+                .roster(object)
+                .orThrow(why -> UserError.badInput(roster + " has no valid roster: " + why));
     }
 }

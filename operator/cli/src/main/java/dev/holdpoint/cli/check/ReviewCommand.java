@@ -1,8 +1,7 @@
 package dev.holdpoint.cli.check;
 
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.review.text.CompleteDiff;
 import dev.holdpoint.review.text.PlanSummary;
 import dev.holdpoint.review.text.PublishedPlan;
@@ -11,22 +10,14 @@ import dev.holdpoint.review.text.ReviewModel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code review PLAN.json}: the Markdown that a reviewer would get in the pull request. */
-@Command(
-        mixinStandardHelpOptions = true,
-        description = "Prints the review of a plan, or of two templates, as Markdown. Exit codes are those of check.")
-public final class ReviewCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+@Command(description = "Prints the review of a plan, or of two templates, as Markdown. Exit codes are those of check.")
+public final class ReviewCommand extends CliCommand {
     @Mixin
     private PlanOptions input;
 
@@ -56,19 +47,10 @@ public final class ReviewCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            ReviewModel model;
-            try {
-                model = input.judge(Optional.ofNullable(proposed));
-            } catch (PlanOptions.BadInput e) {
-                spec.commandLine().getErr().println(e.getMessage());
-                return Exit.BAD_INPUT;
-            }
-            spec.commandLine().getOut().print(text(model));
-            spec.commandLine().getOut().flush();
-            return CheckCommand.exit(model);
-        });
+    protected int run() {
+        ReviewModel model = input.judge(Optional.ofNullable(proposed));
+        terminal.data(text(model));
+        return CheckCommand.exit(model);
     }
 
     private String text(ReviewModel model) {
@@ -77,11 +59,10 @@ public final class ReviewCommand implements Callable<Integer> {
             case json -> new String(PlanSummary.of(model), StandardCharsets.UTF_8);
             case diff -> new String(CompleteDiff.of(model), StandardCharsets.UTF_8);
             case tfplan ->
-                switch (PublishedPlan.of(model.seen(), model.redactor())) {
-                    case Parsed.Ok<byte[]>(var file) -> new String(file, StandardCharsets.UTF_8);
-                    case Parsed.Bad<byte[]>(var why) ->
-                        throw new UserError(Exit.BAD_INPUT, "cannot write " + PublishedPlan.FILE + ": " + why);
-                };
+                new String(
+                        PublishedPlan.of(model.seen(), model.redactor())
+                                .orThrow(why -> UserError.badInput("cannot write " + PublishedPlan.FILE + ": " + why)),
+                        StandardCharsets.UTF_8);
         };
     }
 }

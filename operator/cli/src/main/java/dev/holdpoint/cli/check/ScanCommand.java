@@ -1,37 +1,31 @@
 package dev.holdpoint.cli.check;
 
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.CliCommand;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.core.scan.ModulePackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code scan DIR}: the static scan of a configuration, before any code of it runs. */
 @Command(
-        mixinStandardHelpOptions = true,
         description = {
             "Checks a root module, and the modules and files that it uses in its repository, without running any code.",
             "Exit 0 when it may be planned, 3 when a person must allow that first, 4 when it is refused, 2 for a folder without configuration."
         })
-public final class ScanCommand implements Callable<Integer> {
+public final class ScanCommand extends CliCommand {
     /** How results are printed. */
     enum Output {
         text,
         json
     }
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "DIR", description = "the folder of the root module")
     private Path folder;
@@ -75,31 +69,23 @@ public final class ScanCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    protected int run() throws IOException {
         if (base != null && stack == null) {
-            throw usage("--base needs --stack, which names the secrets and the capabilities");
+            throw UserError.badInput("--base needs --stack, which names the secrets and the capabilities");
         }
         StackSpec given = stack == null ? new StackSpec() : stackSpec();
         Checkout checkout = checkout(given);
         given.path = checkout.path();
         if (repository == null && base == null && given.capabilities != null) {
             given.capabilities = null;
-            spec.commandLine()
-                    .getErr()
-                    .println(
-                            "The stack's capabilities are compared only with --repo and --base; without them, all are refused.");
+            terminal.note(
+                    "The stack's capabilities are compared only with --repo and --base; without them, all are refused.");
         }
-        ScanResult result;
-        try {
-            CheckoutScan scan = new CheckoutScan(modules, offline);
-            result = repository != null && base != null
-                    ? scan.ofChange(checkout, given, baseline(checkout).orElseThrow())
-                    : scan.of(checkout, Optional.ofNullable(stack).map(file -> given), baseline(checkout));
-        } catch (PlanOptions.BadInput e) {
-            throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
-        }
-        spec.commandLine().getOut().println(output == Output.json ? result.json() : result.text());
-        spec.commandLine().getOut().flush();
+        CheckoutScan scan = new CheckoutScan(modules, offline);
+        ScanResult result = repository != null && base != null
+                ? scan.ofChange(checkout, given, baseline(checkout).orElseThrow())
+                : scan.of(checkout, Optional.ofNullable(stack).map(file -> given), baseline(checkout));
+        terminal.data((output == Output.json ? result.json() : result.text()) + "\n");
         return result.exit();
     }
 
@@ -111,7 +97,8 @@ public final class ScanCommand implements Callable<Integer> {
         boolean inside = Files.isDirectory(folder) && folder.toRealPath().startsWith(root);
         Path module = existing(inside ? folder : root.resolve(folder)).toRealPath();
         if (!module.startsWith(root)) {
-            throw usage(folder + " is not in the checkout " + repository + "; --repo names the root of the repository");
+            throw UserError.badInput(
+                    folder + " is not in the checkout " + repository + "; --repo names the root of the repository");
         }
         return new Checkout(root, LocalPaths.relative(root, module));
     }
@@ -122,28 +109,20 @@ public final class ScanCommand implements Callable<Integer> {
             return Optional.empty();
         }
         if (repository == null && !Files.isDirectory(base.resolve(checkout.path()))) {
-            throw usage(base.resolve(checkout.path()) + " is no folder; --base names the root of a checkout");
+            throw UserError.badInput(
+                    base.resolve(checkout.path()) + " is no folder; --base names the root of a checkout");
         }
         return Optional.of(new Checkout(existing(base).toRealPath(), checkout.path()));
     }
 
     private Path existing(Path path) {
         if (!Files.isDirectory(path)) {
-            throw usage(path + " is no folder");
+            throw UserError.badInput(path + " is no folder");
         }
         return path;
     }
 
-    private CommandLine.ParameterException usage(String why) {
-        return new CommandLine.ParameterException(spec.commandLine(), why);
-    }
-
     private StackSpec stackSpec() {
-        try {
-            return InputFiles.spec(stack, "InfrastructureStack", StackSpec.class)
-                    .spec();
-        } catch (PlanOptions.BadInput e) {
-            throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
-        }
+        return InputFiles.spec(stack, "InfrastructureStack", StackSpec.class).spec();
     }
 }

@@ -17,7 +17,6 @@ import java.util.function.UnaryOperator;
  * @param altered the capabilities that a person must allow first
  */
 record ScanResult(ScanReport report, List<ScanFinding> altered) {
-
     int exit() {
         if (!report.isClean()) {
             return Exit.REFUSED;

@@ -2,8 +2,8 @@ package dev.holdpoint.cli.check;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.Holdpoint;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.settings.AddressPatterns;
 import dev.holdpoint.settings.CrdSchema;
@@ -21,7 +21,6 @@ import java.util.Set;
  * @param namespace empty for cluster-scoped kinds
  */
 public record SpecFile<T>(String namespace, String name, T spec) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String VERSION = Holdpoint.GROUP + "/" + Holdpoint.VERSION;
 
     private static final Set<String> KINDS = Set.of(
@@ -89,7 +88,7 @@ public record SpecFile<T>(String namespace, String name, T spec) {
             return new Parsed.Bad<>(stray.orElse("spec: expected fields"));
         }
         try {
-            T spec = JSON.treeToValue(object.path("spec"), type);
+            T spec = Mappers.JSON.treeToValue(object.path("spec"), type);
             return WholeItems.problem(spec)
                     .or(() -> CrdSchema.of(kind).problem(object.path("spec")))
                     .or(() -> AddressPatterns.problem(spec))

@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.check;
 
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.RepoPath;
@@ -55,10 +54,8 @@ public record StackCheckout(Path root, StackSpec stack) {
                             .stream()
                             .map(ScanFinding::text)
                             .toList();
-        } catch (PlanOptions.BadInput e) {
-            throw new UserError(Exit.BAD_INPUT, e.getMessage());
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read the stack's files in " + root + ": " + e.getMessage());
+            throw UserError.badInput("cannot read the stack's files in " + root + ": " + e.getMessage());
         }
     }
 }

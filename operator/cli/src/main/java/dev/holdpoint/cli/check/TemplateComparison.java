@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.check;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.cdk.CloudAssembly;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.Effect;
@@ -22,11 +23,11 @@ import java.util.stream.Stream;
 final class TemplateComparison {
     private TemplateComparison() {}
 
-    static Plan plan(Path deployed, Path proposed) throws PlanOptions.BadInput {
+    static Plan plan(Path deployed, Path proposed) {
         Map<String, Value> before = stacks(deployed);
         Map<String, Value> after = stacks(proposed);
         if (Files.isDirectory(deployed) != Files.isDirectory(proposed)) {
-            throw new PlanOptions.BadInput(
+            throw UserError.badInput(
                     "cannot compare " + deployed + " with " + proposed + "; give two templates or two cdk.out folders");
         }
         List<PlannedAction> actions = Stream.concat(before.keySet().stream(), after.keySet().stream())
@@ -82,7 +83,7 @@ final class TemplateComparison {
     }
 
     /** The attributes of each stack, by address. */
-    private static Map<String, Value> stacks(Path path) throws PlanOptions.BadInput {
+    private static Map<String, Value> stacks(Path path) {
         if (!Files.isDirectory(path)) {
             return Map.of(
                     Address.TEMPLATE_STACK + ".this",
@@ -90,7 +91,7 @@ final class TemplateComparison {
         }
         List<CloudAssembly.CdkStack> all = CloudAssembly.read(path).stacks();
         if (all.isEmpty()) {
-            throw new PlanOptions.BadInput(path + " has no stacks; run `cdk synth` again");
+            throw UserError.badInput(path + " has no stacks; run `cdk synth` again");
         }
         Map<String, Value> stacks = new TreeMap<>();
         for (CloudAssembly.CdkStack stack : all) {
@@ -104,24 +105,23 @@ final class TemplateComparison {
                     == 1;
             String label = unique ? stack.name() : stack.path().replaceAll("[^\\w-]", "_");
             if (stacks.put(Address.TEMPLATE_STACK + "." + label, Value.Fields.of(attributes)) != null) {
-                throw new PlanOptions.BadInput(
-                        path + " has two stacks named " + label + "; compare their templates instead");
+                throw UserError.badInput(path + " has two stacks named " + label + "; compare their templates instead");
             }
         }
         return stacks;
     }
 
-    private static String template(Path file) throws PlanOptions.BadInput {
+    private static String template(Path file) {
         String text = InputFiles.text(file).replace("\r\n", "\n");
         Value template = CatalogFiles.load()
                 .cloudFormation()
                 .parse(text)
-                .orElseThrow(() -> new PlanOptions.BadInput("the template " + file + " cannot be read"
+                .orElseThrow(() -> UserError.badInput("the template " + file + " cannot be read"
                         + TemplateYaml.problem(text)
                                 .map(why -> " (" + Sentences.visible(why) + ")")
                                 .orElse("") + "; it must be one JSON or YAML object"));
         if (!(template.at("Resources").getFirst() instanceof Value.Fields)) {
-            throw new PlanOptions.BadInput(
+            throw UserError.badInput(
                     file
                             + " has no Resources, so it is not a CloudFormation template; give one plan, two templates or two cdk.out folders");
         }

@@ -9,15 +9,9 @@ import dev.holdpoint.review.text.Sentences;
 import java.util.List;
 
 /** Formats a verdict for a terminal. */
-final class VerdictText {
+record VerdictText(boolean colour) {
     private static final int WIDTH = 96;
     private static final int MOST = 60;
-
-    private final boolean colour;
-
-    VerdictText(boolean colour) {
-        this.colour = colour;
-    }
 
     String of(ReviewModel model) {
         StringBuilder out = new StringBuilder();
@@ -25,9 +19,10 @@ final class VerdictText {
         out.append(paint(headline, headlineColour(model))).append('\n');
         Sentences.summary(model.seen().predicted())
                 .ifPresent(summary -> out.append(summary).append('\n'));
-        out.append(plain(model.place().strip())).append('\n');
+        out.append(Sentences.visible(model.place().strip())).append('\n');
         model.notes()
-                .forEach(remark -> out.append("Note: ").append(plain(remark)).append(".\n"));
+                .forEach(remark ->
+                        out.append("Note: ").append(Sentences.visible(remark)).append(".\n"));
         List<Finding> findings = model.verdict().findings().stream()
                 .filter(finding -> finding.notChecked().isEmpty())
                 .toList();
@@ -37,7 +32,8 @@ final class VerdictText {
             out.append('\n').append(MOST).append(" of ").append(all).append(" findings shown; -o json has all.\n");
         }
         Sentences.notChecked(model.verdict())
-                .ifPresent(line -> out.append('\n').append(plain(line)).append('\n'));
+                .ifPresent(
+                        line -> out.append('\n').append(Sentences.visible(line)).append('\n'));
         return out.toString();
     }
 
@@ -61,13 +57,13 @@ final class VerdictText {
         out.append('\n')
                 .append(paint(finding.severity().word() + "  " + finding.rule(), tone))
                 .append(tier)
-                .append(where.isEmpty() ? "" : "  " + plain(where))
+                .append(where.isEmpty() ? "" : "  " + Sentences.visible(where))
                 .append('\n');
-        wrap(plain(finding.saw()), "  ", "  ", out);
+        wrap(Sentences.visible(finding.saw()), "  ", "  ", out);
         wrap(finding.why(), "  ", "  ", out);
         int n = 1;
         for (String step : finding.remedy()) {
-            wrap(plain(step), "  " + n++ + ". ", "     ", out);
+            wrap(Sentences.visible(step), "  " + n++ + ". ", "     ", out);
         }
         out.append("  next: ").append(finding.nextActor()).append('\n');
     }
@@ -76,11 +72,6 @@ final class VerdictText {
         out.append(first)
                 .append(String.join("\n" + rest, CommandText.wrap(text, WIDTH - rest.length())))
                 .append('\n');
-    }
-
-    /** Hostile text cannot move the cursor. */
-    private static String plain(String text) {
-        return Sentences.visible(text);
     }
 
     private String paint(String text, int tone) {

@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.clone;
 
 import dev.holdpoint.cli.ChangeName;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Parsed;
@@ -34,20 +33,16 @@ public record ChangeRemote(Clone local, String name) {
     public String fetch(ChangeName change) {
         return fetch(change.branch())
                 .or(() -> fetch(Repository.HELD + change, "refs/holdpoint-remotes/" + name + "/" + change))
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        "there is no change " + change + " at " + name
-                                + "; it has ended, has no branch yet, or has another name"));
+                .orElseThrow(() -> UserError.badInput("there is no change " + change + " at " + name
+                        + "; it has ended, has no branch yet, or has another name"));
     }
 
     /** The same for several changes, in their order. One fetch is enough if each has a branch. */
     public Map<ChangeName, String> fetchAll(List<ChangeName> changes) {
         Stream<String> specs = changes.stream().map(it -> "+refs/heads/" + it.branch() + ":" + tracking(it.branch()));
         boolean fetched = changes.size() > 1
-                && git().attempt(Stream.concat(Stream.of("fetch", "-q", name), specs)
-                                        .toArray(String[]::new))
-                                .exit()
-                        == 0;
+                && git().succeeds(Stream.concat(Stream.of("fetch", "-q", name), specs)
+                        .toArray(String[]::new));
         Map<ChangeName, String> heads = new LinkedHashMap<>();
         changes.forEach(it ->
                 heads.put(it, fetched ? local.commit(tracking(it.branch())).orElseThrow() : fetch(it)));
@@ -76,34 +71,27 @@ public record ChangeRemote(Clone local, String name) {
     }
 
     public boolean has(String ref) {
-        return git().attempt("ls-remote", "-q", "--exit-code", name, ref).exit() == 0;
+        return git().succeeds("ls-remote", "-q", "--exit-code", name, ref);
     }
 
     public boolean hasRound(ChangeName change, String head) {
-        return git().attempt("cat-file", "-e", head + ":" + change.folder() + "APPROVE.txt")
-                        .exit()
-                == 0;
+        return git().succeeds("cat-file", "-e", head + ":" + change.folder() + "APPROVE.txt");
     }
 
     /** The statement of the round that is published at this head. */
     public ApprovalStatement round(ChangeName change, String head) {
         String file = head + ":" + change.folder() + "APPROVE.txt";
         if (!hasRound(change, head)) {
-            if (git().attempt("cat-file", "-e", head + ":" + change.folder() + "REVIEW.md")
-                            .exit()
-                    == 0) {
+            if (git().succeeds("cat-file", "-e", head + ":" + change.folder() + "REVIEW.md")) {
                 if (Sentences.isOfDraft(git().bytes("show", head + ":" + change.folder() + "REVIEW.md"))) {
-                    throw new UserError(
-                            Exit.REFUSED,
+                    throw UserError.refused(
                             change + " is a draft. It can be approved or rejected once its requester marks it ready");
                 }
-                throw new UserError(
-                        Exit.REFUSED,
+                throw UserError.refused(
                         "the stack of " + change
                                 + " only observes: its review is advice, and nothing can be approved, rejected or applied. Merge or close its pull request as usual");
             }
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     change + " has no plan. Wait for its review; if it has a change per stack, name that of the stack");
         }
         return switch (ApprovalStatement.parse(git().bytes("show", file))) {
@@ -111,9 +99,9 @@ public record ChangeRemote(Clone local, String name) {
             when change.equals(
                     new ChangeName(round.subject().namespace(), round.subject().name())) -> round;
             case Parsed.Ok<ApprovalStatement> other ->
-                throw new UserError(Exit.BAD_INPUT, "APPROVE.txt of " + change + " names another change");
+                throw UserError.badInput("APPROVE.txt of " + change + " names another change");
             case Parsed.Bad<ApprovalStatement>(var why) ->
-                throw new UserError(Exit.BAD_INPUT, "APPROVE.txt of " + change + " cannot be read: " + why);
+                throw UserError.badInput("APPROVE.txt of " + change + " cannot be read: " + why);
         };
     }
 
@@ -132,15 +120,12 @@ public record ChangeRemote(Clone local, String name) {
     /** The ledger from its last checkpoint on, fetched now. Its signatures are not verified: the cluster decides what counts. */
     public History ledger() {
         String commit = fetch(LedgerFolder.BRANCH.substring("refs/heads/".length()))
-                .orElseThrow(
-                        () -> new UserError(
-                                Exit.BAD_INPUT,
-                                name
-                                        + " has no branch holdpoint-ledger; go to a clone of the repository that Holdpoint manages"));
+                .orElseThrow(() -> UserError.badInput(name
+                        + " has no branch holdpoint-ledger; go to a clone of the repository that Holdpoint manages"));
         return new LedgerInClone(local, commit)
                 .recent()
-                .orElseThrow(() -> new UserError(
-                        Exit.STALLED, "the branch holdpoint-ledger cannot be read; `holdpoint verify` says why"));
+                .orElseThrow(() ->
+                        UserError.stalled("the branch holdpoint-ledger cannot be read; `holdpoint verify` says why"));
     }
 
     private Optional<Roster> rosterEntry(String commit) {

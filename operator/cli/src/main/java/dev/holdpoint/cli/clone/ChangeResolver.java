@@ -1,9 +1,9 @@
 package dev.holdpoint.cli.clone;
 
 import dev.holdpoint.cli.ChangeName;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.PullRequestName;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.core.text.NameList;
 import dev.holdpoint.kubernetes.Namespaces;
 import java.util.ArrayList;
@@ -20,7 +20,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Finds the changes of a pull request with Git alone, for people who have no account in the cluster.
@@ -39,15 +38,8 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
             Pattern.compile("ssh://(?:[^/]*@)?([^:/]+)(?::[0-9]+)?/(.+)|(?:[^/]*@)?([^:/]+):/?([^/].*)");
     private static final int MAX_MERGES = 20;
 
-    public static ChangeResolver of(ChangeRemote remote, CommandSpec spec) {
-        return of(remote.local(), remote.name(), spec);
-    }
-
-    public static ChangeResolver of(Clone local, String remote, CommandSpec spec) {
-        return new ChangeResolver(local, remote, line -> {
-            spec.commandLine().getErr().println(line);
-            spec.commandLine().getErr().flush();
-        });
+    public static ChangeResolver of(ChangeRemote remote, UserTerminal terminal) {
+        return new ChangeResolver(remote.local(), remote.name(), terminal::note);
     }
 
     /** The named change, or the open changes of a pull request: one for each stack. */
@@ -89,8 +81,9 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
             String given, boolean ended, BiFunction<List<ChangeName>, Map<String, String>, List<ChangeName>> choice) {
         List<ChangeName> found = find(given, ended, choice);
         if (found.isEmpty()) {
-            throw wrong(PullRequestName.parse(given).orElseThrow() + " has no " + (ended ? "" : "open ") + "change at "
-                    + remote + ". It " + (ended ? "" : "has ended, ") + "is not planned yet, or edits no stack");
+            throw UserError.badInput(PullRequestName.parse(given).orElseThrow() + " has no " + (ended ? "" : "open ")
+                    + "change at " + remote + ". It " + (ended ? "" : "has ended, ")
+                    + "is not planned yet, or edits no stack");
         }
         return found;
     }
@@ -134,7 +127,7 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
 
     private static List<ChangeName> single(List<ChangeName> changes) {
         if (changes.size() > 1) {
-            throw wrong("the pull request has a change for each of its stacks; name one of them:"
+            throw UserError.badInput("the pull request has a change for each of its stacks; name one of them:"
                     + changes.stream().map(change -> "\n  " + change).collect(Collectors.joining()));
         }
         return changes;
@@ -180,7 +173,7 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
                 .filter(Matcher::matches)
                 .forEach(name -> bySequence
                         .computeIfAbsent(Integer.valueOf(name.group(1)), any -> new ArrayList<>())
-                        .add(ChangeName.parse(name.group())));
+                        .add(ChangeName.given(name.group())));
         return bySequence.isEmpty() ? List.of() : bySequence.lastEntry().getValue();
     }
 
@@ -240,7 +233,7 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
 
     public void demandSame(String repository) {
         if (!isCloneOf(repository)) {
-            throw wrong("this pull request is in " + repository + ", which is not the remote " + remote
+            throw UserError.badInput("this pull request is in " + repository + ", which is not the remote " + remote
                     + " of this clone. Go to a clone of that repository, or name its remote with --remote. If it is the"
                     + " same repository under another address, give only the number");
         }
@@ -261,9 +254,5 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
         String web = repository.split("[:/]", 2)[0];
         return repository.endsWith(PullRequestName.normalized("/" + ssh.group(group + 1)))
                 && (!host.contains(".") || host.matches("((alt)?ssh\\.)?" + Pattern.quote(web) + "(-\\w+)?"));
-    }
-
-    private static UserError wrong(String why) {
-        return new UserError(Exit.BAD_INPUT, why);
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.clone;
 
+import dev.holdpoint.cli.host.ProgramCall;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.ledger.LedgerFolder;
@@ -9,9 +10,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,26 +76,24 @@ public final class Clone {
 
     /** The commit that a full ref points at. */
     public Optional<String> commit(String ref) {
-        GitWork.Result result = git.attempt("rev-parse", "-q", "--verify", ref + "^{commit}");
-        return result.exit() == 0 ? Optional.of(result.output().strip()) : Optional.empty();
+        return git.find("rev-parse", "-q", "--verify", ref + "^{commit}");
     }
 
     /** A tag object as it stands; empty when there is none, or it is not annotated. */
     public Optional<byte[]> tag(String ref) throws Odd {
-        GitWork.Result id = git.attempt("rev-parse", "-q", "--verify", ref + "^{tag}");
-        if (id.exit() != 0) {
-            return Optional.empty();
-        }
-        Map<String, String> one = Map.of(ref, id.output().strip());
-        return Optional.of(objects(one, "tag").get(ref));
+        return named(ref + "^{tag}", ref, "tag");
     }
 
     /** A regular file of a commit. */
     public Optional<byte[]> file(String commit, String path) throws Odd {
-        GitWork.Result id = git.attempt("rev-parse", "-q", "--verify", commit + ":" + path);
-        return id.exit() == 0
-                ? Optional.of(objects(Map.of(path, id.output().strip()), "blob").get(path))
-                : Optional.empty();
+        return named(commit + ":" + path, path, "blob");
+    }
+
+    private Optional<byte[]> named(String revision, String name, String type) throws Odd {
+        Optional<String> id = git.find("rev-parse", "-q", "--verify", revision);
+        return id.isEmpty()
+                ? Optional.empty()
+                : Optional.of(objects(Map.of(name, id.get()), type).get(name));
     }
 
     /** All files of a commit, by path. */
@@ -155,11 +152,7 @@ public final class Clone {
     private Map<String, byte[]> objects(Map<String, String> ids, String type) throws Odd {
         List<String> command = List.of("git", "-C", folder.toString(), "--no-replace-objects", "cat-file", "--batch");
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            List<String> lines = new ArrayList<>(ids.values());
-            Thread asking = Thread.ofVirtual().start(() -> ask(process, lines));
+            Process process = new ProgramCall(command).input(String.join("\n", ids.values()) + "\n").stream();
             try (var in = new DataInputStream(new BufferedInputStream(process.getInputStream()))) {
                 Map<String, byte[]> objects = new TreeMap<>();
                 for (String path : ids.keySet()) {
@@ -168,19 +161,9 @@ public final class Clone {
                 return objects;
             } finally {
                 process.destroy();
-                asking.interrupt();
             }
         } catch (IOException e) {
             throw new UncheckedIOException("git cat-file broke off", e);
-        }
-    }
-
-    private static void ask(Process process, List<String> ids) {
-        try (var out = process.getOutputStream()) {
-            out.write((String.join("\n", ids) + "\n").getBytes(StandardCharsets.US_ASCII));
-        } catch (IOException e) {
-            // The reader has given up and says why; there is nobody else to tell.
-            process.destroy();
         }
     }
 

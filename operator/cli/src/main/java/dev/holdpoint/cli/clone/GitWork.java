@@ -1,18 +1,14 @@
 package dev.holdpoint.cli.clone;
 
+import dev.holdpoint.cli.host.ProgramCall;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 
 /**
  * Runs the git command in a user's clone, with the user's own keys and credentials, so it does nothing that they could
@@ -57,72 +53,60 @@ public final class GitWork {
      * @throws Stalled if there is no git on this machine
      */
     public Result attempt(String... words) {
-        Raw raw = raw(words);
-        return new Result(raw.exit(), new String(raw.output(), StandardCharsets.UTF_8), raw.errors());
+        ProgramCall.Result raw = fed("", words);
+        return new Result(raw.exit(), raw.output(), raw.errors());
+    }
+
+    /** What git printed, such as an ID, without the line end. */
+    public String value(String... words) {
+        return run(words).strip();
+    }
+
+    /** The same, or empty if git failed. */
+    public Optional<String> find(String... words) {
+        Result result = attempt(words);
+        return result.exit() == 0 ? Optional.of(result.output().strip()) : Optional.empty();
+    }
+
+    public Result fetch(String remote, String refs) {
+        return attempt("fetch", "--quiet", "--no-tags", "--", remote, refs);
+    }
+
+    public boolean succeeds(String... words) {
+        return attempt(words).exit() == 0;
     }
 
     /** The same as {@link #run}, for output that need not be text. */
     public byte[] bytes(String... words) {
-        Raw raw = raw(words);
+        ProgramCall.Result raw = fed("", words);
         if (raw.exit() != 0) {
             throw new Unavailable(
                     "git " + String.join(" ", words) + ": " + raw.errors().strip());
         }
-        return raw.output();
+        return raw.bytes();
     }
-
-    private record Raw(int exit, byte[] output, String errors) {}
 
     /** The password that the user's credential helper has for a URL. Nobody is asked for one. */
     public Optional<String> storedPassword(String url) {
-        Raw answer = new GitWork(
+        ProgramCall.Result answer = new GitWork(
                         clone,
                         program,
                         Map.of("GIT_TERMINAL_PROMPT", "0", "GIT_ASKPASS", "", "GCM_INTERACTIVE", "never"))
                 .fed("url=" + url.replaceAll("\\s", "") + "\n\n", "credential", "fill");
-        return new String(answer.output(), StandardCharsets.UTF_8)
+        return answer.output()
                 .lines()
                 .filter(line -> line.startsWith("password="))
                 .map(line -> line.substring("password=".length()))
                 .findFirst();
     }
 
-    private Raw raw(String... words) {
-        return fed("", words);
-    }
-
-    private Raw fed(String input, String... words) {
+    private ProgramCall.Result fed(String input, String... words) {
         List<String> all = new ArrayList<>(List.of(program, "-C", clone.toString()));
         all.addAll(List.of(words));
+        ProgramCall git = new ProgramCall(all).input(input);
+        git.environment().putAll(environment);
         try {
-            Process process = start(all);
-            process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
-            process.getOutputStream().close();
-            // Apart from what it was asked for: a warning must not end up in the id of a commit. Read at the same time,
-            // since git waits when one of the two is full.
-            var errors = new FutureTask<>(() -> text(process.getErrorStream()));
-            Thread.ofVirtual().start(errors);
-            byte[] output = process.getInputStream().readAllBytes();
-            return new Raw(process.waitFor(), output, errors.get());
-        } catch (IOException e) {
-            throw new UncheckedIOException("git broke off", e);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("git's messages cannot be read", e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unavailable("interrupted while git ran", e);
-        }
-    }
-
-    private static String text(InputStream in) throws IOException {
-        return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
-
-    private Process start(List<String> command) {
-        try {
-            ProcessBuilder builder = new ProcessBuilder(command);
-            builder.environment().putAll(environment);
-            return builder.start();
+            return git.run();
         } catch (IOException e) {
             throw new Stalled("git cannot be started; install it, or put it on the PATH: " + e.getMessage(), e);
         }

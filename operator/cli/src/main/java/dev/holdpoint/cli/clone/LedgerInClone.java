@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.clone;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Chain;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  * @param newest the commit of the ledger's branch
  */
 public record LedgerInClone(Clone local, String newest) {
-
     /**
      * Replays every entry and recomputes every checkpoint.
      *
@@ -63,14 +61,9 @@ public record LedgerInClone(Clone local, String newest) {
                     .flatMap(Entry::parse)
                     .flatMap(Checkpoint::archiveOf);
             if (next.isPresent() && local.commit(next.get()).isEmpty()) {
-                if (local.git()
-                        .run("rev-parse", "--is-shallow-repository")
-                        .strip()
-                        .equals("true")) {
-                    throw new UserError(
-                            Exit.BAD_INPUT,
-                            "the clone in " + local.folder()
-                                    + " is shallow and lacks the ledger's older entries; run git fetch --unshallow there");
+                if (local.git().value("rev-parse", "--is-shallow-repository").equals("true")) {
+                    throw UserError.badInput("the clone in " + local.folder()
+                            + " is shallow and lacks the ledger's older entries; run git fetch --unshallow there");
                 }
                 throw new Clone.Odd(
                         LedgerFolder.CHECKPOINT, "the commit " + next.get() + " with the entries before it is missing");

@@ -1,9 +1,8 @@
 package dev.holdpoint.cli.cutover;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
@@ -55,8 +54,7 @@ record ApplyIdentity(StackFile file, String engine) {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "cannot add the apply role to the modules in " + folder.root() + ": " + e.getMessage());
         }
         List<Finding> all = new ArrayList<>();
@@ -82,7 +80,7 @@ record ApplyIdentity(StackFile file, String engine) {
 
     private boolean hasApplyRole(Path state) {
         try {
-            return new JsonMapper()
+            return Mappers.JSON
                     .readTree(state.toFile())
                     .path("resources")
                     .valueStream()
@@ -92,8 +90,7 @@ record ApplyIdentity(StackFile file, String engine) {
                     .anyMatch((JsonNode instance) ->
                             instance.path("index_key").asText().equals("apply"));
         } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT, state + " cannot be read as a state file. Restore it from Git or its backup.");
+            throw UserError.badInput(state + " cannot be read as a state file. Restore it from Git or its backup.");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.doctor.DoctorReport;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.route.SettingsRoute;
@@ -15,14 +16,13 @@ import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.cli.state.StateFile;
 import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.review.text.Sentences;
-import java.io.PrintWriter;
-import java.time.Clock;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The steps of a cutover. It keeps no progress of its own, so any run continues where the last one stopped. */
-record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWriter out) {
+record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, UserTerminal terminal) {
     /** The safeguards that the user has turned off. */
     record Waivers(boolean emptyBackend, boolean checkRun) {}
     /** The user's machine, and their answers. */
@@ -40,8 +40,6 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
         /** The engine to name in a printed command. */
         String engine();
 
-        Clock clock();
-
         /** The command that continues this cutover. */
         String again();
 
@@ -53,8 +51,8 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
         InfrastructureStack stack = cluster.stack();
         Optional<StateBackend> backend = StateBackend.of(stack.getSpec()).or(history::backend);
         if (backend.isEmpty()) {
-            say("The stack " + name() + " has never observed, so it needs no cutover.");
-            say("Next: `holdpoint doctor` lists what is left to do before production.");
+            terminal.say("The stack " + name() + " has never observed, so it needs no cutover.");
+            terminal.say("Next: `holdpoint doctor` lists what is left to do before production.");
             return Exit.DONE;
         }
         cluster.awaitInForce();
@@ -76,8 +74,7 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
         DocumentEditor editor = route.editor(route.current().counterpart(stack).orElse(stack));
         Optional<StateFile> state = user.pull(backend).importable();
         if (state.isEmpty() && !waivers.emptyBackend()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "the backend " + address(backend) + " has no resources, so the next plan would create everything."
                             + " Check the stack's `observe` and `workspace`. If nothing was ever applied, add --allow-empty.");
         }
@@ -85,20 +82,21 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
         StackFile file = new StackFile(
                 editor, stack, state.map(any -> backend.address()), route.howToEdit(editor), user::folder);
         file.requireNoOtherEdits();
-        DoctorReport report =
-                new CutoverChecks(cluster, file, user.engine(), user.clock(), this::say).report(!waivers.checkRun());
+        DoctorReport report = new CutoverChecks(
+                        cluster, file, user.engine(), terminal.user().clock().withZone(ZoneOffset.UTC), terminal::say)
+                .report(!waivers.checkRun());
         // A failed run is repeated, so the advice waits for the run that passes.
-        out.print((report.passes() ? report : report.withoutAdvice()).sections());
-        say("");
+        terminal.print((report.passes() ? report : report.withoutAdvice()).sections());
+        terminal.say("");
         if (!report.passes()) {
-            say("The stack " + name() + " still observes.");
+            terminal.say("The stack " + name() + " still observes.");
             return next(Exit.STALLED, "correct what is marked !!, then run", user.again());
         }
-        say("The backend " + address(backend) + " has "
+        terminal.say("The backend " + address(backend) + " has "
                 + state.map(StateFile::summary).orElse("no resources, so nothing will be imported") + ".");
-        if (!user.confirms("From now on only Holdpoint may apply " + name()
-                + ". Is the pipeline that applies it turned off? [y/N] ")) {
-            say("The stack " + name() + " still observes.");
+        if (!user.confirms(
+                "From now on only Holdpoint may apply " + name() + ". Is the pipeline that applies it turned off?")) {
+            terminal.say("The stack " + name() + " still observes.");
             return next(
                     Exit.HUMANS,
                     "turn that pipeline off and let its last run finish, then run",
@@ -110,7 +108,7 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
         }
 
         cluster.awaitInForce();
-        say("The stack " + name() + " now enforces, with version " + file.spec().version + ".");
+        terminal.say("The stack " + name() + " now enforces, with version " + file.spec().version + ".");
         return Exit.DONE;
     }
 
@@ -120,14 +118,11 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
                 .map(StateMark::of)
                 .filter(stored -> !state.map(StateMark::of).equals(Optional.of(stored)))
                 .ifPresent(stored -> {
-                    throw new UserError(
-                            Exit.REFUSED,
-                            "Holdpoint still stores " + stored + " from when " + name()
-                                    + " enforced, and the backend now has "
-                                    + state.map(it -> StateMark.of(it).toString())
-                                            .orElse("no resources")
-                                    + ". A stack imports only once: remove this one, add it under another name, and cut that one over"
-                                    + " (docs/install/cutover.md#a-second-cutover).");
+                    throw UserError.refused("Holdpoint still stores " + stored + " from when " + name()
+                            + " enforced, and the backend now has "
+                            + state.map(it -> StateMark.of(it).toString()).orElse("no resources")
+                            + ". A stack imports only once: remove this one, add it under another name, and cut that one over"
+                            + " (docs/install/cutover.md#a-second-cutover).");
                 });
     }
 
@@ -136,7 +131,7 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
         BackendState pulled = user.pull(backend);
         Optional<StateFile> state = pulled.importable();
         if (cluster.stored().isEmpty() && state.isPresent()) {
-            InfrastructureChange change = new CutoverImport(cluster, out).advance(state.get());
+            InfrastructureChange change = new CutoverImport(cluster, terminal).advance(state.get());
             if (cluster.stored().isEmpty()) {
                 readOnly(
                         backend,
@@ -150,9 +145,8 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
                         : next(Exit.HUMANS, "when the import can be planned, run", user.again());
             }
         } else if (cluster.stored().isEmpty() && cluster.stack().getSpec().existingState != null) {
-            new CutoverImport(cluster, out).withdraw();
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            new CutoverImport(cluster, terminal).withdraw();
+            throw UserError.badInput(
                     "the backend " + address(backend)
                             + " had resources when the cutover began, and has none now. Restore its state."
                             + " If the resources were destroyed, remove existingState from the stack with `holdpoint settings edit`.");
@@ -166,22 +160,22 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
     }
 
     private int finished(StateBackend backend, Optional<StateMark> state) {
-        say("The cutover of " + name() + " is complete: Holdpoint applies its changes.");
-        say(state.map(it -> "The old backend was not written since the import; it has " + it + ".")
+        terminal.say("The cutover of " + name() + " is complete: Holdpoint applies its changes.");
+        terminal.say(state.map(it -> "The old backend was not written since the import; it has " + it + ".")
                 .orElse("The old backend has no resources."));
         readOnly(backend, "Unless you have done so, make the old backend read-only.");
-        say(
+        terminal.say(
                 "Next: open a pull request, and let Holdpoint merge it. `holdpoint doctor` lists what is left to do before production.");
         return Exit.DONE;
     }
 
     private int diverged(StateBackend backend, StateMark imported, BackendState now) {
-        say("The old backend was written after the import. Holdpoint began with " + imported + ", and "
+        terminal.say("The old backend was written after the import. Holdpoint began with " + imported + ", and "
                 + address(backend) + " now has " + now.mark().orElseThrow()
                 + (now.importable().isEmpty() ? ", without any resource." : "."));
-        say("The state of " + name() + " in Holdpoint lacks what was applied there.");
+        terminal.say("The state of " + name() + " in Holdpoint lacks what was applied there.");
         readOnly(backend, "Find what still applies there and stop it. Then make the old backend read-only.");
-        say((now.importable().isEmpty()
+        terminal.say((now.importable().isEmpty()
                         ? "Next: find out whether the resources were destroyed. Holdpoint's next plan creates those that are gone"
                         : "Next: add an `import` block for each resource that was created there, in your next change. Its plan must create none of them")
                 + " (docs/install/cutover.md#if-the-old-backend-was-written).");
@@ -189,15 +183,15 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
     }
 
     private void readOnly(StateBackend backend, String heading) {
-        say("");
-        say(heading);
-        ReadOnlyAdvice.of(backend).forEach(line -> say("  " + line));
-        say("");
+        terminal.say("");
+        terminal.say(heading);
+        ReadOnlyAdvice.of(backend).forEach(line -> terminal.say("  " + line));
+        terminal.say("");
     }
 
     private int next(int exit, String step, String... commands) {
-        say("Next: " + step + ":");
-        Stream.of(commands).forEach(command -> say("  " + command));
+        terminal.say("Next: " + step + ":");
+        Stream.of(commands).forEach(command -> terminal.say("  " + command));
         return exit;
     }
 
@@ -207,10 +201,5 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, PrintWrite
 
     private static String address(StateBackend backend) {
         return Sentences.visible(backend.address());
-    }
-
-    private void say(String line) {
-        out.println(line);
-        out.flush();
     }
 }

@@ -5,24 +5,20 @@ import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.doctor.DoctorChecks;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import dev.holdpoint.cli.doctor.DoctorReport;
 import dev.holdpoint.cli.doctor.ForgeFindings;
 import dev.holdpoint.cli.doctor.StackFindings;
 import dev.holdpoint.core.approval.Origin;
-import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.ports.ForgeAudit;
 import dev.holdpoint.review.text.Sentences;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -105,18 +101,7 @@ record CutoverChecks(ClusterStack cluster, StackFile file, String engine, Clock 
             return findings;
         }
         progress.accept("Checking the forge's permissions and branch protection again.");
-        String patch = cluster.client()
-                .getKubernetesSerialization()
-                .asJson(Map.of(
-                        "metadata",
-                        Map.of(
-                                "annotations",
-                                Map.of(
-                                        ForgeAuditStatus.REQUEST,
-                                        UUID.randomUUID().toString()))));
-        KubeFailure.of(
-                "request a new check of the forge",
-                () -> cluster.client().resource(before).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        ClusterObjects.request(cluster.client(), "request a new check of the forge", before, ForgeAuditStatus.REQUEST);
         // At the time limit the earlier findings stand. Each says when it was checked.
         cluster.await(() -> {
             ChangeRepository now = cluster.repository();

@@ -1,19 +1,18 @@
 package dev.holdpoint.cli.cutover;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.install.InstallerRoute;
 import dev.holdpoint.cli.ledger.CloneOptions;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SigningKeyOption;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.cli.state.StateFile;
 import dev.holdpoint.ports.Stalled;
@@ -21,23 +20,16 @@ import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code cutover}: the options, and the user's side of a {@link Cutover}. */
 @Command(
         name = "cutover",
-        mixinStandardHelpOptions = true,
         description = {
             "Leads a stack from observing to enforcing: checks its roles and the branch protection, signs the stack's next version,"
                     + " imports the backend's state, and says how to make that backend read-only."
@@ -45,14 +37,9 @@ import picocli.CommandLine.Spec;
             "Exit 0 when the cutover is complete; 2 for bad input; 3 when people must act; 4 when the import is refused or the"
                     + " old backend was written after it; 5 to try again; 6 when a check fails."
         })
-public final class CutoverCommand implements Callable<Integer> {
+public final class CutoverCommand extends CliCommand {
     private static final String RETRY =
             "\nNext: correct that, and run the command again. It continues where it stopped.";
-
-    private final UserSession user;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "STACK", description = "name of the stack")
     private String name;
@@ -73,11 +60,8 @@ public final class CutoverCommand implements Callable<Integer> {
                     "the folder with the settings (default: this folder, one that you installed from, or ~/holdpoint)")
     private Path folder;
 
-    @Option(
-            names = "--key",
-            paramLabel = "PATH",
-            description = "your key; by default the one in ~/.ssh that may sign settings")
-    private Path key;
+    @Mixin
+    private SigningKeyOption key = new SigningKeyOption();
 
     @Option(
             names = "--state",
@@ -97,34 +81,28 @@ public final class CutoverCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    public CutoverCommand() {
-        this(UserSession.ofProcess());
-    }
+    public CutoverCommand() {}
 
     public CutoverCommand(UserSession user) {
-        this.user = user;
+        super(user);
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            try {
-                return run();
-            } catch (UserError e) {
-                throw e.followedBy(RETRY);
-            } catch (ParameterException e) {
-                throw new UserError(Exit.BAD_INPUT, e.getMessage() + RETRY);
-            } catch (Stalled e) {
-                throw new UserError(Exit.STALLED, e.getMessage() + RETRY);
-            } catch (Unavailable e) {
-                throw new UserError(Exit.UNAVAILABLE, e.getMessage() + RETRY);
-            }
-        });
+    protected int run() {
+        try {
+            return cutOver();
+        } catch (UserError e) {
+            throw e.followedBy(RETRY);
+        } catch (Stalled e) {
+            throw UserError.stalled(e.getMessage() + RETRY);
+        } catch (Unavailable e) {
+            throw UserError.unavailable(e.getMessage() + RETRY);
+        }
     }
 
-    private int run() {
+    private int cutOver() {
         if (state != null && state.toString().equals("-")) {
-            throw new UserError(Exit.BAD_INPUT, "--state takes a file, because standard input is for your answers");
+            throw UserError.badInput("--state takes a file, because standard input is for your answers");
         }
         try (KubernetesClient client = cluster.client()) {
             ClusterStack stack = new ClusterStack(client, name, Duration.ofSeconds(timeout));
@@ -135,7 +113,7 @@ public final class CutoverCommand implements Callable<Integer> {
                             stack,
                             new ThisMachine(stack, engine),
                             new Cutover.Waivers(allowEmpty, skipCheckRun),
-                            spec.commandLine().getOut())
+                            terminal)
                     .run(history);
         }
     }
@@ -154,38 +132,35 @@ public final class CutoverCommand implements Callable<Integer> {
             if (state == null) {
                 return engine.pull(backend);
             }
-            spec.commandLine()
-                    .getOut()
-                    .println("Taking " + state + " for the backend's current state. Pull it again before each run.");
+            terminal.say("Taking " + state + " for the backend's current state. Pull it again before each run.");
             return BackendState.of(StateFile.read(state.toString()));
         }
 
         @Override
         public SettingsRoute route() {
-            Dialog dialog = new Dialog(spec, user);
             // An installation that only observes has merged nothing, and so has no settings in its repository yet.
             return Optional.of(clone)
                     .filter(any -> folder == null && stack.repository().getSpec().settingsPath != null)
-                    .map(it -> LedgerSettings.of(it, dialog, Optional.of(stack.rosterPin())))
+                    .map(it -> LedgerSettings.of(it, terminal, Optional.of(stack.rosterPin())))
                     .filter(ledger -> !ledger.files(ledger.base()).documents().isEmpty())
-                    .<SettingsRoute>map(ledger -> new PullRequestRoute(ledger, dialog, stack.limit()))
+                    .<SettingsRoute>map(ledger -> new PullRequestRoute(ledger, terminal, stack.limit()))
                     .orElseGet(() ->
-                            new InstallerRoute(stack.client(), Optional.ofNullable(folder), dialog, stack.limit()));
+                            new InstallerRoute(stack.client(), Optional.ofNullable(folder), terminal, stack.limit()));
         }
 
         @Override
         public Optional<InstallFolder> folder() {
-            return InstallFolder.find(stack.rosterPin(), new SettingsInput(spec), user.environment());
+            return InstallFolder.find(stack.rosterPin(), user.environment());
         }
 
         @Override
         public UserKey key(DocumentEditor editor) {
-            return editor.key(Optional.ofNullable(key), user.environment());
+            return editor.key(key.file(), user.environment());
         }
 
         @Override
         public boolean confirms(String question) {
-            return yes || user.ask(spec, question).matches("(?i)y|yes");
+            return yes || terminal.confirms(question);
         }
 
         @Override
@@ -194,16 +169,11 @@ public final class CutoverCommand implements Callable<Integer> {
         }
 
         @Override
-        public Clock clock() {
-            return user.clock().withZone(ZoneOffset.UTC);
-        }
-
-        @Override
         public String again() {
             String givenFlags = (allowEmpty ? " --allow-empty" : "")
                     + (skipCheckRun ? " --skip-check-run" : "")
                     + (folder == null ? "" : " --dir " + ShellWord.of(folder))
-                    + (key == null ? "" : " --key " + ShellWord.of(key))
+                    + key.file().map(it -> " --key " + ShellWord.of(it)).orElse("")
                     + (state == null ? "" : " --state " + ShellWord.of(state));
             return "holdpoint cutover " + name + givenFlags + clone.flags() + cluster.flags();
         }

@@ -5,20 +5,19 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.follow.ChangeFollower;
 import dev.holdpoint.cli.state.StateFile;
 import dev.holdpoint.cli.state.StateImport;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.ChangeOperation;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Keeps one import open for a stack without state, and replaces it when the backend has a newer state. */
-record CutoverImport(ClusterStack cluster, PrintWriter out) {
+record CutoverImport(ClusterStack cluster, UserTerminal terminal) {
     /** The reviewers read the reason, and a later run finds in it which state the import has. */
     private static final String REASON = "Cutover from observing to enforcing. The old backend has ";
 
@@ -26,16 +25,14 @@ record CutoverImport(ClusterStack cluster, PrintWriter out) {
     InfrastructureChange advance(StateFile current) {
         String reason = REASON + StateMark.of(current) + ".";
         InfrastructureChange change = withdrawOthers(reason).orElseGet(() -> {
-            out.println("Importing " + current.summary());
-            out.flush();
+            terminal.say("Importing " + current.summary());
             return new StateImport(cluster.name(), Namespaces.AGENTS, null, reason).open(cluster.states(), current);
         });
         if (!isStoring(change) && ChangeState.phase(change) != Phase.Approved) {
             StateImport.follow(
-                    cluster.states(), change, cluster.repository().getSpec().forge != null, cluster.limit(), out);
+                    cluster.states(), change, cluster.repository().getSpec().forge != null, cluster.limit(), terminal);
         } else if (!cluster.await(() -> cluster.stored().isPresent())) {
-            throw new UserError(
-                    Exit.UNAVAILABLE,
+            throw UserError.unavailable(
                     "the import is approved, and has not stored the state yet; see `holdpoint status "
                             + ChangeName.of(change) + "`");
         }
@@ -60,10 +57,9 @@ record CutoverImport(ClusterStack cluster, PrintWriter out) {
                         .withdraw(
                                 ChangeName.of(open).toString(),
                                 "The old backend was written after this import was opened.");
-                out.println("The old backend was written after the import " + ChangeName.of(open)
+                terminal.say("The old backend was written after the import " + ChangeName.of(open)
                         + " was opened, so that import is withdrawn.");
-                out.println("Something still applies there: find it and stop it.");
-                out.flush();
+                terminal.say("Something still applies there: find it and stop it.");
             }
         }
         return kept;

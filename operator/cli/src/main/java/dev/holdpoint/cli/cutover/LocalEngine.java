@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.cutover;
 
 import dev.holdpoint.api.EngineName;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.Programs;
@@ -56,8 +55,7 @@ record LocalEngine(EngineName preferred, Map<String, String> environment) {
             EngineCall pull = run(folder.path(), backend, "state", "pull", "-no-color");
             if (pull.exit() != 0) {
                 boolean initialized = Files.exists(folder.path().resolve(".terraform/terraform.tfstate"));
-                throw new UserError(
-                        Exit.STALLED,
+                throw UserError.stalled(
                         name() + " cannot read " + Sentences.visible(backend.address()) + " with your credentials:\n"
                                 + (initialized || init.exit() == 0 ? pull : init).indentedErrors()
                                 + "Set the environment variables with which your pipeline reads it. " + BY_HAND);
@@ -68,14 +66,13 @@ record LocalEngine(EngineName preferred, Map<String, String> environment) {
                     ? new BackendState(head.map(it -> new StateMark(it.lineage(), it.serial())), Optional.empty())
                     : BackendState.of(StateFile.of(Sentences.visible(backend.address()), pull.output()));
         } catch (IOException e) {
-            throw new UserError(Exit.STALLED, "cannot run " + name() + ": " + e.getMessage() + ". " + BY_HAND);
+            throw UserError.stalled("cannot run " + name() + ": " + e.getMessage() + ". " + BY_HAND);
         }
     }
 
     private EngineCall run(Path folder, StateBackend backend, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(onPath(name())
-                .orElseThrow(() -> new UserError(
-                        Exit.STALLED,
+                .orElseThrow(() -> UserError.stalled(
                         "neither terraform nor tofu is on the PATH; one of them must read the backend. " + BY_HAND))
                 .toAbsolutePath()
                 .toString()));

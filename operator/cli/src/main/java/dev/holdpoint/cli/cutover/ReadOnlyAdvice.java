@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.ports.StateBackend;
-import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +29,7 @@ final class ReadOnlyAdvice {
                                 + ", and none to write or lock it.");
                 });
         lines.add("Also revoke the pipeline's credentials that can change the infrastructure.");
-        return lines.stream().map(Sentences::visible).toList();
+        return lines;
     }
 
     private static List<String> s3(StateBackend backend) {

@@ -1,10 +1,9 @@
 package dev.holdpoint.cli.cutover;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.InstallFolder;
@@ -49,11 +48,9 @@ record StackFile(
     /** A signature covers the whole stack, so the file may have no other edits than those of a cutover. */
     void requireNoOtherEdits() {
         if (!SettingsSet.same(editor.object(), applied) && !isWritten()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    editor.file() + " differs from version " + applied.getSpec().version
-                            + " of the stack in the cluster."
-                            + " Update the folder from Git, or apply or revert its edits first.");
+            throw UserError.badInput(editor.file() + " differs from version " + applied.getSpec().version
+                    + " of the stack in the cluster."
+                    + " Update the folder from Git, or apply or revert its edits first.");
         }
     }
 
@@ -73,7 +70,7 @@ record StackFile(
 
     /** Plans no longer get the backend's credentials. */
     InfrastructureStack enforcing() {
-        StackSpec spec = new JsonMapper().convertValue(SettingsYaml.tree(applied.getSpec()), StackSpec.class);
+        StackSpec spec = Mappers.JSON.convertValue(SettingsYaml.tree(applied.getSpec()), StackSpec.class);
         spec.version++;
         spec.observe = null;
         spec.existingState = existingState.orElse(null);

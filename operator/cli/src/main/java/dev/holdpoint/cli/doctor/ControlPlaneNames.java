@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.doctor;
 
 import dev.holdpoint.admission.policy.ControlPlaneUsers;
-import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.cli.ClusterObjects;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
@@ -16,9 +16,7 @@ public final class ControlPlaneNames {
 
     /** The names that the policies do not know by themselves. A control plane that is authorized by a group or a webhook is not found. */
     public static ControlPlaneUsers find(KubernetesClient client) {
-        List<ClusterRoleBinding> bindings = KubeFailure.of(
-                "read the ClusterRoleBindings",
-                () -> client.rbac().clusterRoleBindings().list().getItems());
+        List<ClusterRoleBinding> bindings = ClusterObjects.all(client, ClusterRoleBinding.class);
         return new ControlPlaneUsers(
                 boundTo(ControlPlaneUsers.CONTROLLER_MANAGER, bindings),
                 boundTo(ControlPlaneUsers.SCHEDULER, bindings));

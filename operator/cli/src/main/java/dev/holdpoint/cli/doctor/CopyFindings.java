@@ -3,8 +3,8 @@ package dev.holdpoint.cli.doctor;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Stage;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
-import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.ports.CopyHealth;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -20,11 +20,9 @@ final class CopyFindings {
     private CopyFindings() {}
 
     static List<Finding> of(KubernetesClient client) {
-        return KubeFailure.of(
-                "read the repositories and stacks",
-                () -> of(
-                        client.resources(ChangeRepository.class).list().getItems(),
-                        client.resources(InfrastructureStack.class).list().getItems()));
+        return of(
+                ClusterObjects.all(client, ChangeRepository.class),
+                ClusterObjects.all(client, InfrastructureStack.class));
     }
 
     static List<Finding> of(List<ChangeRepository> repositories, List<InfrastructureStack> stacks) {

@@ -11,6 +11,7 @@ import dev.holdpoint.admission.policy.RuleTrouble;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
@@ -25,20 +26,11 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The cluster checks of {@code doctor}. They run with the caller's credentials; a cluster-admin can see everything. */
-public final class DoctorChecks {
-    private final KubernetesClient client;
-    private final Clock clock;
-
-    public DoctorChecks(KubernetesClient client, Clock clock) {
-        this.client = client;
-        this.clock = clock;
-    }
-
+public record DoctorChecks(KubernetesClient client, Clock clock) {
     /**
      * The result of one check.
      *
@@ -152,10 +144,7 @@ public final class DoctorChecks {
     }
 
     private Map<String, ChangePolicy> pinningPolicies() {
-        return KubeFailure.of(
-                        "read the policies",
-                        () -> client.resources(ChangePolicy.class).list().getItems())
-                .stream()
+        return ClusterObjects.all(client, ChangePolicy.class).stream()
                 .filter(policy -> policy.getSpec().releases != null
                         && SettingsProblem.of(policy).isEmpty())
                 .collect(Collectors.toMap(policy -> policy.getMetadata().getName(), policy -> policy));
@@ -166,9 +155,7 @@ public final class DoctorChecks {
         Map<String, ChangePolicy> signed = pinningPolicies();
         ApplyPreconditions preconditions =
                 new ApplyPreconditions(Optional.empty(), new KubeAdmissionHealth(client, clock).installed());
-        for (InfrastructureStack stack : KubeFailure.of(
-                "read the stacks",
-                () -> client.resources(InfrastructureStack.class).list().getItems())) {
+        for (InfrastructureStack stack : ClusterObjects.all(client, InfrastructureStack.class)) {
             String name = stack.getMetadata().getName();
             if (stack.getSpec().observes()) {
                 all.add(Finding.well(
@@ -196,7 +183,7 @@ public final class DoctorChecks {
     }
 
     static Finding readiness(KubernetesClient client, String name) {
-        boolean ready = deployment(client, name)
+        boolean ready = ClusterObjects.deployment(client, name)
                 .map(Deployment::getStatus)
                 .map(DeploymentStatus::getReadyReplicas)
                 .filter(replicas -> replicas > 0)
@@ -226,25 +213,10 @@ public final class DoctorChecks {
                                         + " or split the largest stack"));
     }
 
-    private static Optional<Deployment> deployment(KubernetesClient client, String name) {
-        return Optional.ofNullable(KubeFailure.of(
-                "read the Deployment " + name,
-                () -> client.apps()
-                        .deployments()
-                        .inNamespace(Namespaces.SYSTEM)
-                        .withName(name)
-                        .get()));
-    }
-
     /** A repository that is not in force is reported as such, and no role sends a token to its forge. */
     private void forges(List<Finding> all) {
-        List<InfrastructureStack> stacks = KubeFailure.of(
-                "read the stacks",
-                () -> client.resources(InfrastructureStack.class).list().getItems());
-        KubeFailure.of(
-                        "read the repositories",
-                        () -> client.resources(ChangeRepository.class).list().getItems())
-                .stream()
+        List<InfrastructureStack> stacks = ClusterObjects.all(client, InfrastructureStack.class);
+        ClusterObjects.all(client, ChangeRepository.class).stream()
                 .filter(repository -> SettingsProblem.of(repository).isEmpty())
                 .forEach(repository -> all.addAll(ForgeFindings.of(
                         repository, clock.instant(), ForgeFindings.isOnlyObserved(repository, stacks))));
@@ -252,11 +224,9 @@ public final class DoctorChecks {
 
     /** A read passes no gate: whoever is in these lists holds what the Secrets hold. */
     private void readers(List<Finding> all) {
-        boolean closed = deployment(client, "operator").stream()
-                .flatMap(operator -> operator.getSpec().getTemplate().getSpec().getContainers().stream())
-                .flatMap(container -> container.getEnv().stream())
-                .anyMatch(one -> one.getName().equals(Installation.KEYS)
-                        && Installation.keysAreOutside(Objects.requireNonNullElse(one.getValue(), "")));
+        boolean closed = ClusterObjects.deployment(client, "operator")
+                .filter(it -> Installation.keysAreOutside(ClusterObjects.variable(it, Installation.KEYS)))
+                .isPresent();
         SecretReaders readers = KubeFailure.of("read who may read Secrets", () -> new SecretReaders(client, closed));
         readers.strangers()
                 .forEach((what, who) -> all.add(

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
  * @param strict whether the steps before production count as failures
  */
 public record DoctorReport(List<Finding> findings, boolean strict) {
-
     public boolean passes() {
         return findings.stream().noneMatch(this::fails);
     }

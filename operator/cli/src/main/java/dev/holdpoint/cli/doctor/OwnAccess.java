@@ -2,15 +2,14 @@ package dev.holdpoint.cli.doctor;
 
 import dev.holdpoint.admission.canary.AccessReviews;
 import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
 import io.fabric8.kubernetes.api.model.authentication.SelfSubjectReview;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
-import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
-import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -23,16 +22,10 @@ import java.util.stream.Stream;
  * Finds what a kubeconfig's user can do that no Holdpoint policy prevents. It uses access reviews and dry runs, so it
  * reads no Secret and changes nothing.
  */
-public final class OwnAccess {
+public record OwnAccess(KubernetesClient client) {
     private static final String BREAK_GLASS = "holdpoint-breakglass";
     private static final String ELSEWHERE =
             "keep this kubeconfig behind a login that asks you, and work with one that may less";
-
-    private final KubernetesClient client;
-
-    public OwnAccess(KubernetesClient client) {
-        this.client = client;
-    }
 
     /**
      * At least one, the gravest first.
@@ -51,9 +44,7 @@ public final class OwnAccess {
      * @throws dev.holdpoint.ports.Stalled if the caller lacks a permission
      */
     public List<ApproverRoster> rosters() {
-        return KubeFailure.of(
-                "read the roster",
-                () -> client.resources(ApproverRoster.class).list().getItems());
+        return ClusterObjects.all(client, ApproverRoster.class);
     }
 
     private List<Finding> ask() {
@@ -114,32 +105,22 @@ public final class OwnAccess {
     }
 
     private boolean impersonates() {
-        return may(AccessReviews.impersonation())
+        return ClusterObjects.may(client, AccessReviews.impersonation())
                 || Stream.of("users", "groups")
-                        .anyMatch(kind -> may(new ResourceAttributesBuilder()
-                                .withVerb("impersonate")
-                                .withResource(kind)
-                                .build()));
+                        .anyMatch(kind -> ClusterObjects.may(
+                                client,
+                                new ResourceAttributesBuilder()
+                                        .withVerb("impersonate")
+                                        .withResource(kind)
+                                        .build()));
     }
 
     /** Every verb but {@code create} answers with the Secret. */
     private boolean reads(String namespace) {
         return Stream.of("get", "list", "watch", "patch", "update", "delete", "deletecollection")
-                .anyMatch(verb -> may(
+                .anyMatch(verb -> ClusterObjects.may(
+                        client,
                         AccessReviews.secrets(namespace).edit().withVerb(verb).build()));
-    }
-
-    private boolean may(ResourceAttributes what) {
-        return client.authorization()
-                .v1()
-                .selfSubjectAccessReview()
-                .create(new SelfSubjectAccessReviewBuilder()
-                        .withNewSpec()
-                        .withResourceAttributes(what)
-                        .endSpec()
-                        .build())
-                .getStatus()
-                .getAllowed();
     }
 
     private static boolean passes(BooleanSupplier dryRun) {

@@ -3,25 +3,20 @@ package dev.holdpoint.cli.doctor;
 import dev.holdpoint.api.CheckResult;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackCheckStatus;
-import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.ClusterObjects;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
-import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.StackCheck;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /** {@code doctor --stack}: asks the operator for a check run by annotating the stack, and waits for the result in its status. */
@@ -40,17 +35,7 @@ public final class StackFindings {
         if (!operator.well()) {
             return List.of(operator);
         }
-        String patch = client.getKubernetesSerialization()
-                .asJson(Map.of(
-                        "metadata",
-                        Map.of(
-                                "annotations",
-                                Map.of(
-                                        StackCheckStatus.REQUEST,
-                                        UUID.randomUUID().toString()))));
-        KubeFailure.of(
-                "annotate the stack " + name,
-                () -> client.resource(stack).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        ClusterObjects.request(client, "annotate the stack " + name, stack, StackCheckStatus.REQUEST);
         progress.accept("Starting a check run for " + name + ". It runs no engine and none of your code.");
 
         List<Finding> all = new ArrayList<>(
@@ -67,31 +52,20 @@ public final class StackFindings {
 
     /** If somebody asks again meanwhile, both get the later result. */
     private static StackCheckStatus await(KubernetesClient client, String name) {
-        long start = System.nanoTime();
-        while (System.nanoTime() - start < LIMIT.toNanos()) {
-            Optional<StackCheckStatus> answer = StackCheck.answer(read(client, name));
-            if (answer.isPresent()) {
-                return answer.get();
-            }
-            Pause.of(POLL);
-        }
-        throw new Unavailable("the operator wrote no result in " + LIMIT.toMinutes()
-                + " minutes; it may be checking other stacks, or be of an older release." + " See kubectl logs -n "
-                + Namespaces.SYSTEM + " deployment/operator");
+        return new Poller(POLL, LIMIT)
+                .find(() -> StackCheck.answer(read(client, name)))
+                .orElseThrow(() -> new Unavailable("the operator wrote no result in " + LIMIT.toMinutes()
+                        + " minutes; it may be checking other stacks, or be of an older release."
+                        + " See kubectl logs -n "
+                        + Namespaces.SYSTEM + " deployment/operator"));
     }
 
     private static InfrastructureStack read(KubernetesClient client, String name) {
         return Optional.of(name)
                 .filter(it -> it.matches("[a-z0-9][-a-z0-9.]{0,62}"))
-                .map(it -> KubeFailure.of(
-                        "read the stack " + it,
-                        () -> client.resources(InfrastructureStack.class)
-                                .withName(it)
-                                .get()))
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        "there is no stack '" + Sentences.visible(name)
-                                + "'; `kubectl get infrastructurestacks` lists them"));
+                .flatMap(it -> ClusterObjects.find(client, InfrastructureStack.class, it))
+                .orElseThrow(() -> UserError.badInput("there is no stack '" + Sentences.visible(name)
+                        + "'; `kubectl get infrastructurestacks` lists them"));
     }
 
     private static Finding finding(CheckResult result) {

@@ -1,10 +1,12 @@
 package dev.holdpoint.cli.doctor;
 
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
-import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
@@ -26,11 +28,8 @@ final class WebhookFindings {
 
     /** @param mutators the chart value, as the policies quote it */
     static List<Finding> of(KubernetesClient client, String mutators) {
-        var registered = client.admissionRegistration().v1();
         List<Finding> all = new ArrayList<>();
-        KubeFailure.of(
-                        "read the mutating webhooks",
-                        () -> registered.mutatingWebhookConfigurations().list().getItems())
+        ClusterObjects.all(client, MutatingWebhookConfiguration.class)
                 .forEach(webhook -> judge(
                                 client,
                                 mutators,
@@ -39,12 +38,7 @@ final class WebhookFindings {
                                 "name the groups that it is for, and leave Holdpoint's namespaces out of it (namespaceSelector:"
                                         + " app.kubernetes.io/part-of NotIn [holdpoint])")
                         .ifPresent(all::add));
-        KubeFailure.of(
-                        "read the validating webhooks",
-                        () -> registered
-                                .validatingWebhookConfigurations()
-                                .list()
-                                .getItems())
+        ClusterObjects.all(client, ValidatingWebhookConfiguration.class)
                 .forEach(webhook -> judge(
                                 client,
                                 mutators,

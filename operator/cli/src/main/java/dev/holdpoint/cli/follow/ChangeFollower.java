@@ -7,19 +7,16 @@ import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ClusterOptions;
-import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
 import dev.holdpoint.cli.PlanDiffs;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.propose.ProposalRequest;
 import dev.holdpoint.cli.propose.Proposer;
-import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,9 +53,7 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
     }
 
     public List<InfrastructureStack> stacks() {
-        return KubeFailure.of(
-                "list the stacks",
-                () -> client.resources(InfrastructureStack.class).list().getItems());
+        return ClusterObjects.all(client, InfrastructureStack.class);
     }
 
     /** The caller's Kubernetes user name. */
@@ -90,17 +85,16 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
      * pull request, the wait goes on with the change that supersedes the current one.
      */
     public ChangeReport await(String given, Until until, Duration limit) {
-        long start = System.nanoTime();
+        Poller poller = new Poller(POLL, limit);
         InfrastructureChange change = read(given);
-        while (!isReached(change, until) && isWithin(start, limit)) {
-            Pause.of(POLL);
+        while (!isReached(change, until) && poller.again()) {
             try {
                 change = read(ChangeName.of(change).toString());
                 if (ChangeStanding.of(change) == ChangeStanding.closed) {
                     change = read(given);
                 }
             } catch (Unavailable e) {
-                if (!isWithin(start, limit)) {
+                if (poller.isOver()) {
                     throw e;
                 }
             }
@@ -110,17 +104,8 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
 
     /** May run past the time limit, because an agent that gets a rejection does not ask again. */
     private InfrastructureChange withReasons(InfrastructureChange rejected) {
-        long start = System.nanoTime();
-        InfrastructureChange change = rejected;
-        while (ChangeFeedback.isDue(change) && isWithin(start, FEEDBACK_DELAY)) {
-            Pause.of(POLL);
-            change = read(ChangeName.of(change).toString());
-        }
-        return change;
-    }
-
-    private static boolean isWithin(long start, Duration limit) {
-        return Duration.ofNanos(System.nanoTime() - start).compareTo(limit) < 0;
+        return new Poller(POLL, FEEDBACK_DELAY)
+                .follow(rejected, it -> read(ChangeName.of(it).toString()), it -> !ChangeFeedback.isDue(it));
     }
 
     private static boolean isReached(InfrastructureChange change, Until until) {
@@ -145,53 +130,42 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
         ChangeName change = ChangeName.of(found);
         PullRequestSource pull = found.getSpec().source.pullRequest;
         if (found.getSpec().withdrawal != null || ChangeStanding.of(found) == ChangeStanding.closed) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    change + " has ended ("
-                            + (found.getSpec().withdrawal != null ? "withdrawn" : ChangeState.message(found))
-                            + "); name its newest revision, or propose it again");
+            throw UserError.refused(change + " has ended ("
+                    + (found.getSpec().withdrawal != null ? "withdrawn" : ChangeState.message(found))
+                    + "); name its newest revision, or propose it again");
         }
         if (!found.getSpec().stillDraft()) {
             return;
         }
         if (pull != null) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     pull.parent == null
                             ? change + " follows pull request " + pull.number
                                     + "; mark that as ready for review on the forge"
                             : change + " is one stack's part of " + pull.parent.namespace + "/" + pull.parent.name
                                     + "; mark that change ready");
         }
-        KubeFailure.of(
-                "mark " + change + " ready",
-                () -> client.resource(found)
-                        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"draft\": false}}"));
+        ClusterObjects.merge(client, "mark " + change + " ready", found, Map.of("spec", Map.of("draft", false)));
     }
 
     /** Safe to repeat. The API server decides who may withdraw a change. */
     public ChangeReport withdraw(String given, String reason) {
         if (reason.isBlank() || reason.length() > LONGEST_REASON) {
-            throw new UserError(Exit.BAD_INPUT, "give a reason of 1 to " + LONGEST_REASON + " characters");
+            throw UserError.badInput("give a reason of 1 to " + LONGEST_REASON + " characters");
         }
         InfrastructureChange found = read(given);
         ChangeName change = ChangeName.of(found);
         Phase phase = ChangeState.phase(found);
         if (List.of(Phase.Applying, Phase.Applied, Phase.Failed, Phase.Merged).contains(phase)) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    change + " is " + phase + ", so it is too late to withdraw it; "
-                            + (phase == Phase.Applying
-                                    ? "an approver can interrupt the apply with `holdpoint stop " + change + "`"
-                                    : "to undo it, propose a new change"));
+            throw UserError.refused(change + " is " + phase + ", so it is too late to withdraw it; "
+                    + (phase == Phase.Applying
+                            ? "an approver can interrupt the apply with `holdpoint stop " + change + "`"
+                            : "to undo it, propose a new change"));
         }
         if (found.getSpec().withdrawal != null || ChangeStanding.of(found) == ChangeStanding.closed) {
             return ChangeReport.of(found);
         }
-        String patch = client.getKubernetesSerialization()
-                .asJson(Map.of("spec", Map.of("withdrawal", Map.of("reason", reason))));
-        return ChangeReport.of(KubeFailure.of(
-                "withdraw " + change,
-                () -> client.resource(found).patch(PatchContext.of(PatchType.JSON_MERGE), patch)));
+        return ChangeReport.of(ClusterObjects.merge(
+                client, "withdraw " + change, found, Map.of("spec", Map.of("withdrawal", Map.of("reason", reason)))));
     }
 }

@@ -3,7 +3,6 @@ package dev.holdpoint.cli.follow;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.RunLogs;
-import dev.holdpoint.review.text.Sentences;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,7 +49,7 @@ final class FullLog {
             }
             new String(text.get(), StandardCharsets.UTF_8)
                     .lines()
-                    .map(line -> Sentences.visible(line.replace("\t", "    ")))
+                    .map(line -> line.replace("\t", "    "))
                     .forEach(out);
             printed.put(log, part + 1);
         }

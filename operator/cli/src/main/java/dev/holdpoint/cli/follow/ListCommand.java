@@ -5,20 +5,15 @@ import dev.holdpoint.cli.TextTable;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code list}: the changes of a namespace. */
-@Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the open changes, newest first.")
-public final class ListCommand implements Callable<Integer> {
+@Command(name = "list", description = "Lists the open changes, newest first.")
+public final class ListCommand extends FollowCommand {
     private static final List<String> HEADER =
             List.of("CHANGE", "STACK", "PHASE", "PLAN", "APPROVALS", "NEXT", "TITLE");
-
-    @Mixin
-    private FollowOptions options = new FollowOptions();
 
     @Option(names = "--all", description = "include the changes that have ended")
     private boolean all;
@@ -33,21 +28,19 @@ public final class ListCommand implements Callable<Integer> {
     record ChangeListing(String format, List<ChangeReport> changes) {}
 
     @Override
-    public Integer call() {
-        return options.run(changes -> {
-            String user = mine ? changes.user() : null;
-            List<ChangeReport> found = changes.list().stream()
-                    .filter(it -> all || !it.hasEnded())
-                    .filter(it -> stack == null || stack.equals(it.stack()))
-                    .filter(it -> user == null || user.equals(it.requester()))
-                    .toList();
-            options.print(
-                    new ChangeListing("holdpoint.dev/list/v1", found),
-                    found.isEmpty()
-                            ? List.of("No " + (all ? "" : "open ") + "changes found in " + changes.namespace() + ".")
-                            : table(found));
-            return Exit.DONE;
-        });
+    int run(ChangeFollower changes) {
+        String user = mine ? changes.user() : null;
+        List<ChangeReport> found = changes.list().stream()
+                .filter(it -> all || !it.hasEnded())
+                .filter(it -> stack == null || stack.equals(it.stack()))
+                .filter(it -> user == null || user.equals(it.requester()))
+                .toList();
+        print(
+                new ChangeListing("holdpoint.dev/list/v1", found),
+                found.isEmpty()
+                        ? List.of("No " + (all ? "" : "open ") + "changes found in " + changes.namespace() + ".")
+                        : table(found));
+        return Exit.DONE;
     }
 
     private static List<String> table(List<ChangeReport> changes) {

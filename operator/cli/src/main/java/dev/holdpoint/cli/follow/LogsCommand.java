@@ -3,9 +3,9 @@ package dev.holdpoint.cli.follow;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
-import dev.holdpoint.cli.ClusterOptions;
+import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.state.StateKeyOption;
 import dev.holdpoint.encryption.HybridCipher;
@@ -14,37 +14,26 @@ import dev.holdpoint.kubernetes.storage.KubeRunLogs;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.Unavailable;
-import dev.holdpoint.review.text.Sentences;
-import java.io.PrintWriter;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code logs}: the engine's output of a change's plans and its apply. */
 @Command(
         name = "logs",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints the engine's output of a change's plan and apply, also after their pods are gone.",
             "The full text can contain secrets, and needs the states key. Without that key, it prints progress and redacted errors."
         })
-public final class LogsCommand implements Callable<Integer> {
+public final class LogsCommand extends ClusterCommand {
     private static final Duration POLL = Duration.ofSeconds(1);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
 
     @Mixin
     private StateKeyOption key = new StateKeyOption();
@@ -65,23 +54,19 @@ public final class LogsCommand implements Callable<Integer> {
     @Option(names = "--redacted", description = "print only what an agent sees: progress and redacted errors")
     private boolean redacted;
 
-    @Parameters(paramLabel = "CHANGE", description = FollowOptions.CHANGE)
+    @Parameters(paramLabel = "CHANGE", description = FollowCommand.CHANGE)
     private String name;
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            try (ChangeFollower changes = ChangeFollower.connect(cluster, namespace)) {
-                print(changes, changes.read(name));
-                return Exit.DONE;
-            }
-        });
+    protected int run(KubernetesClient client) {
+        ChangeFollower changes = new ChangeFollower(client, namespace);
+        print(changes, changes.read(name));
+        return Exit.DONE;
     }
 
     private void print(ChangeFollower changes, InfrastructureChange change) {
         if (round != null && (round < 1 || round > round(change))) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     ChangeName.of(change) + " has no round " + round + "; its current round is " + round(change));
         }
         boolean earlier = round != null && round < round(change);
@@ -91,12 +76,11 @@ public final class LogsCommand implements Callable<Integer> {
             return;
         }
         if (earlier) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "only the full log has earlier rounds, and it needs the states key (docs/changes/logs.md)");
         }
         if (!redacted) {
-            note(
+            terminal.note(
                     "This is the redacted view. The full log needs the states key, which you cannot read from the cluster or"
                             + " this installation does not have; pass it with --key FILE (docs/changes/logs.md).");
         }
@@ -104,7 +88,7 @@ public final class LogsCommand implements Callable<Integer> {
         watch(
                 changes,
                 change,
-                now -> RedactedLog.of(now).lines().stream().filter(printed::add).forEach(this::line));
+                now -> RedactedLog.of(now).lines().stream().filter(printed::add).forEach(terminal::say));
     }
 
     /** The static profile denies this read with status 500, which looks like an outage. */
@@ -117,7 +101,7 @@ public final class LogsCommand implements Callable<Integer> {
     }
 
     private void printFull(ChangeFollower changes, InfrastructureChange change, RunLogs logs, boolean earlier) {
-        FullLog full = new FullLog(logs, this::line);
+        FullLog full = new FullLog(logs, terminal::say);
         if (earlier) {
             full.print(change, round);
             if (full.isEmpty()) {
@@ -128,14 +112,14 @@ public final class LogsCommand implements Callable<Integer> {
         InfrastructureChange last = watch(changes, change, now -> full.print(now, round(now)));
         if (full.isEmpty()) {
             noteMissing(round(last));
-            RedactedLog.of(last).lines().forEach(this::line);
+            RedactedLog.of(last).lines().forEach(terminal::say);
         } else {
-            line(Sentences.visible(ChangeState.statusLine(ChangeState.phase(last), last.getStatus().message)));
+            terminal.say(ChangeState.statusLine(ChangeState.phase(last), last.getStatus().message));
         }
     }
 
     private void noteMissing(int missing) {
-        note("Round " + missing
+        terminal.note("Round " + missing
                 + " has no stored log: no engine has run, retention has deleted the log, or `statesKey` was not set.");
     }
 
@@ -149,7 +133,7 @@ public final class LogsCommand implements Callable<Integer> {
         while (running) {
             // One more poll follows the end, because a plan's last lines are stored after the plan.
             boolean last = !RedactedLog.isRunning(change);
-            Pause.of(POLL);
+            Poller.pause(POLL);
             try {
                 change = changes.read(ChangeName.of(change).toString());
                 show.accept(change);
@@ -157,7 +141,7 @@ public final class LogsCommand implements Callable<Integer> {
                 away = false;
             } catch (Unavailable e) {
                 if (!away) {
-                    note("Trying again: " + e.getMessage());
+                    terminal.note("Trying again: " + e.getMessage());
                 }
                 away = true;
             }
@@ -167,18 +151,5 @@ public final class LogsCommand implements Callable<Integer> {
 
     private static int round(InfrastructureChange change) {
         return change.getStatus() == null || change.getStatus().round == null ? 1 : change.getStatus().round;
-    }
-
-    private void line(String text) {
-        println(spec.commandLine().getOut(), text);
-    }
-
-    private void note(String text) {
-        println(spec.commandLine().getErr(), text);
-    }
-
-    private static void println(PrintWriter to, String text) {
-        to.println(text);
-        to.flush();
     }
 }

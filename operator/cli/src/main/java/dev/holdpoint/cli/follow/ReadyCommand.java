@@ -5,25 +5,19 @@ import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.Exit;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ready}: hands a draft to reviewers. */
 @Command(
         name = "ready",
-        mixinStandardHelpOptions = true,
         description = {
             "Hands your draft to reviewers. It is planned again only if its plan is out of date, and the diff is printed if it differs from the draft's.",
             "Exit 0 when the change is open; 4 when it is refused or has ended; 6 when an administrator must act."
         })
-public final class ReadyCommand implements Callable<Integer> {
-    @Mixin
-    private FollowOptions options = new FollowOptions();
-
-    @Parameters(paramLabel = "CHANGE", description = FollowOptions.CHANGE)
+public final class ReadyCommand extends FollowCommand {
+    @Parameters(paramLabel = "CHANGE", description = CHANGE)
     private String change;
 
     @Option(
@@ -33,16 +27,14 @@ public final class ReadyCommand implements Callable<Integer> {
     private int wait = 600;
 
     @Override
-    public Integer call() {
-        return options.run(changes -> {
-            InfrastructureChange draft = changes.read(change);
-            Optional<String> known = changes.diffs().of(draft);
-            changes.markReady(draft);
-            ChangeReport report = changes.await(
-                    ChangeName.of(draft).toString(), ChangeFollower.Until.planned, Duration.ofSeconds(wait));
-            Optional<String> diff = changes.diffs().of(changes.read(report.change()));
-            int exit = options.report(report, diff.filter(any -> !diff.equals(known)));
-            return exit == Exit.HUMANS || exit == Exit.UNAVAILABLE ? Exit.DONE : exit;
-        });
+    int run(ChangeFollower changes) {
+        InfrastructureChange draft = changes.read(change);
+        Optional<String> known = changes.diffs().of(draft);
+        changes.markReady(draft);
+        ChangeReport report =
+                changes.await(ChangeName.of(draft).toString(), ChangeFollower.Until.planned, Duration.ofSeconds(wait));
+        Optional<String> diff = changes.diffs().of(changes.read(report.change()));
+        int exit = report(report, diff.filter(any -> !diff.equals(known)));
+        return exit == Exit.HUMANS || exit == Exit.UNAVAILABLE ? Exit.DONE : exit;
     }
 }

@@ -6,10 +6,9 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.InventoryResource;
 import dev.holdpoint.api.InventorySpec;
 import dev.holdpoint.api.StackInventory;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.TextTable;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.review.text.Sentences;
@@ -83,16 +82,13 @@ public record ResourceListing(
     }
 
     private static InfrastructureStack stack(KubernetesClient client, String name) {
-        List<InfrastructureStack> all = KubeFailure.of(
-                "list the stacks",
-                () -> client.resources(InfrastructureStack.class).list().getItems());
+        List<InfrastructureStack> all = ClusterObjects.all(client, InfrastructureStack.class);
         return all.stream()
                 .filter(it -> name == null
                         ? all.size() == 1
                         : it.getMetadata().getName().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
+                .orElseThrow(() -> UserError.badInput(
                         all.isEmpty()
                                 ? "the cluster has no stacks"
                                 : (name == null ? "" : "there is no stack " + Sentences.visible(name) + "; ")
@@ -108,11 +104,7 @@ public record ResourceListing(
             throw new Stalled("the stack " + name
                     + " does not publish its resources; sign `publishInventory: true` in its settings");
         }
-        return KubeFailure.of(
-                        "read the inventory of " + name,
-                        () -> Optional.ofNullable(client.resources(StackInventory.class)
-                                .withName(name)
-                                .get()))
+        return ClusterObjects.find(client, StackInventory.class, name)
                 .orElseThrow(() -> new Unavailable("the operator has not listed the resources of " + name
                         + " yet; it does once the stack's settings are in force"))
                 .getSpec();

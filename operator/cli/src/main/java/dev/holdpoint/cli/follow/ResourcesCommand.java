@@ -2,22 +2,16 @@ package dev.holdpoint.cli.follow;
 
 import dev.holdpoint.api.InventorySpec;
 import dev.holdpoint.cli.Exit;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code resources}: a stack's inventory. */
 @Command(
         name = "resources",
-        mixinStandardHelpOptions = true,
         description =
                 "Lists a stack's resources, the names of its outputs and its last drift result, redacted. Needs no access to the state. The stack must have publishInventory.")
-public final class ResourcesCommand implements Callable<Integer> {
-    @Mixin
-    private FollowOptions options = new FollowOptions();
-
+public final class ResourcesCommand extends FollowCommand {
     @Parameters(paramLabel = "STACK", arity = "0..1", description = "default: the only stack")
     private String stack;
 
@@ -28,11 +22,9 @@ public final class ResourcesCommand implements Callable<Integer> {
     private String filter;
 
     @Override
-    public Integer call() {
-        return options.run(changes -> {
-            ResourceListing listing = changes.resources(stack, filter, InventorySpec.MAX_RESOURCES);
-            options.print(listing, listing.lines());
-            return Exit.DONE;
-        });
+    int run(ChangeFollower changes) {
+        ResourceListing listing = changes.resources(stack, filter, InventorySpec.MAX_RESOURCES);
+        print(listing, listing.lines());
+        return Exit.DONE;
     }
 }

@@ -2,25 +2,19 @@ package dev.holdpoint.cli.follow;
 
 import dev.holdpoint.api.InfrastructureChange;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code status}: a change's phase, plan and findings. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
         description = {
             "Shows a change's phase, plan and findings, its reviewers' feedback, and who acts next.",
-            FollowOptions.EXITS
+            FollowCommand.EXITS
         })
-public final class StatusCommand implements Callable<Integer> {
-    @Mixin
-    private FollowOptions options = new FollowOptions();
-
-    @Parameters(paramLabel = "CHANGE", description = FollowOptions.CHANGE)
+public final class StatusCommand extends FollowCommand {
+    @Parameters(paramLabel = "CHANGE", description = CHANGE)
     private String change;
 
     @Option(names = "--diff", description = "also print the plan's diff, shortened if it is long")
@@ -33,14 +27,12 @@ public final class StatusCommand implements Callable<Integer> {
     private String resource;
 
     @Override
-    public Integer call() {
-        return options.run(changes -> {
-            InfrastructureChange found = changes.read(change);
-            return options.report(
-                    ChangeReport.of(found),
-                    resource != null
-                            ? Optional.of(changes.diffs().of(found, resource))
-                            : diff ? changes.diffs().of(found) : Optional.empty());
-        });
+    int run(ChangeFollower changes) {
+        InfrastructureChange found = changes.read(change);
+        return report(
+                ChangeReport.of(found),
+                resource != null
+                        ? Optional.of(changes.diffs().of(found, resource))
+                        : diff ? changes.diffs().of(found) : Optional.empty());
     }
 }

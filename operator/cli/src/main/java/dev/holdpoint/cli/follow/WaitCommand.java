@@ -1,25 +1,19 @@
 package dev.holdpoint.cli.follow;
 
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code wait}: {@code status}, once the change is applied or cannot go on. */
 @Command(
         name = "wait",
-        mixinStandardHelpOptions = true,
         description = {
             "Waits until a change is applied and merged, or until its requester or an administrator must act.",
-            FollowOptions.EXITS
+            FollowCommand.EXITS
         })
-public final class WaitCommand implements Callable<Integer> {
-    @Mixin
-    private FollowOptions options = new FollowOptions();
-
-    @Parameters(paramLabel = "CHANGE", description = FollowOptions.CHANGE)
+public final class WaitCommand extends FollowCommand {
+    @Parameters(paramLabel = "CHANGE", description = CHANGE)
     private String change;
 
     @Option(
@@ -32,7 +26,7 @@ public final class WaitCommand implements Callable<Integer> {
     private int timeout = 3600;
 
     @Override
-    public Integer call() {
-        return options.run(changes -> options.report(changes.await(change, until, Duration.ofSeconds(timeout))));
+    int run(ChangeFollower changes) {
+        return report(changes.await(change, until, Duration.ofSeconds(timeout)));
     }
 }

@@ -7,9 +7,7 @@ import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
@@ -27,7 +25,6 @@ import java.util.List;
 
 /** A guard as it is now, with the settings that decide what its lift needs. */
 record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
-
     static AppliedGuard read(SettingsRoute route, String name) {
         return of(route, named(route, DeletionGuard.class, name));
     }
@@ -69,8 +66,8 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
     private static <T extends HasMetadata> T named(SettingsRoute route, Class<T> kind, String name) {
         return route.current()
                 .find(kind, name)
-                .orElseThrow(
-                        () -> Dialog.wrong("the cluster has no " + HasMetadata.getKind(kind) + " " + name + "; it has "
+                .orElseThrow(() -> UserError.badInputLine(
+                        "the cluster has no " + HasMetadata.getKind(kind) + " " + name + "; it has "
                                 + route.current().all(kind).stream()
                                         .map(it -> it.getMetadata().getName())
                                         .toList()));
@@ -79,8 +76,7 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
     /** The catalog's facts about a resource; an error unless the guard covers it. */
     TypeFacts covered(String address) {
         if (!AddressPatterns.isExact(address)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     Sentences.visible(address)
                             + " is not the address of one resource. Write it as the refusal does, in single quotes if it has a key");
         }
@@ -91,10 +87,8 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
         // A guard may cover a CloudFormation stack through a resource in its template.
         if (!facts.type().equals(Address.TEMPLATE_STACK)
                 && !EffectivePolicies.guard(name(), guard.getSpec()).covers(address, facts)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "the guard " + name() + " does not cover " + address
-                            + ", so there is nothing to lift; check the address");
+            throw UserError.badInput("the guard " + name() + " does not cover " + address
+                    + ", so there is nothing to lift; check the address");
         }
         return facts;
     }
@@ -112,10 +106,8 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
     /** A version that is not in force may have edits that nobody signed. */
     void requireInForce() {
         if (!isNew() && !route.isInForce(guard)) {
-            throw new UserError(
-                    Exit.STALLED,
-                    "version " + guard.getSpec().version + " of the guard " + name()
-                            + " is not in force; `holdpoint doctor` says why");
+            throw UserError.stalled("version " + guard.getSpec().version + " of the guard " + name()
+                    + " is not in force; `holdpoint doctor` says why");
         }
     }
 

@@ -3,7 +3,6 @@ package dev.holdpoint.cli.guard;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.LiftStatus;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.settings.DocumentEditor;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 
 /** The file in which a guard gets its lifts. */
 record GuardFile(DocumentEditor editor) {
-
     private static final int MAX_LIFTS = 64;
 
     DeletionGuard guard() {
@@ -60,10 +58,8 @@ record GuardFile(DocumentEditor editor) {
         own.getSpec().version = applied.getSpec().version;
         own.getSpec().lifts = applied.getSpec().lifts;
         if (!newer || !SettingsSet.same(own, applied)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    editor.file() + " differs from version " + applied.getSpec().version
-                            + " of the guard in the cluster. Update the folder from Git, or apply or revert its edits first");
+            throw UserError.badInput(editor.file() + " differs from version " + applied.getSpec().version
+                    + " of the guard in the cluster. Update the folder from Git, or apply or revert its edits first");
         }
     }
 
@@ -76,11 +72,9 @@ record GuardFile(DocumentEditor editor) {
                 .filter(address -> Collections.frequency(addresses, address) > Collections.frequency(shown, address))
                 .toList();
         if (!unseen.isEmpty() && !editor.isSignedBy(key)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    editor.file() + " has lifts that you have not signed: "
-                            + Sentences.visible(String.join(", ", unseen)) + ". If you agree with them, first run:\n  "
-                            + editor.signCommand());
+            throw UserError.badInput(editor.file() + " has lifts that you have not signed: "
+                    + Sentences.visible(String.join(", ", unseen)) + ". If you agree with them, first run:\n  "
+                    + editor.signCommand());
         }
     }
 
@@ -89,10 +83,8 @@ record GuardFile(DocumentEditor editor) {
         List<GuardLift> lifts = Stream.concat(unexpired(now).filter(old -> !sharesAddress(old, added)), added.stream())
                 .toList();
         if (lifts.size() > MAX_LIFTS) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    editor.file() + " would have more than " + MAX_LIFTS
-                            + " lifts. Remove used ones with `holdpoint settings edit`, or split the change");
+            throw UserError.badInput(editor.file() + " would have more than " + MAX_LIFTS
+                    + " lifts. Remove used ones with `holdpoint settings edit`, or split the change");
         }
         DeletionGuard next = guard();
         next.getSpec().version = Math.max(next.getSpec().version, applied.getSpec().version + 1);

@@ -4,6 +4,7 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
@@ -11,10 +12,9 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.InstallerRoute;
-import dev.holdpoint.cli.ledger.CloneOptions;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.route.PullRequestRoute;
+import dev.holdpoint.cli.route.RouteOptions;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.route.SigningPrompt;
 import dev.holdpoint.cli.settings.DocumentEditor;
@@ -26,45 +26,34 @@ import dev.holdpoint.core.verdict.dataloss.DataKind;
 import dev.holdpoint.core.verdict.input.TestedBackup;
 import dev.holdpoint.review.derive.Disposal;
 import dev.holdpoint.review.text.LiftsFile;
-import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code guard lift}: writes a lift into the guard's file, signs it, and delivers it once it has enough signatures. */
 @Command(
         name = "lift",
-        mixinStandardHelpOptions = true,
         description = {
             "Lifts guards for a refused change, or for one address: signs the guard's next version, and says who else must. In a clone whose repository has the settings, it opens a pull request; elsewhere, or with --dir, --kubeconfig or --context, it edits the installation's folder and applies that. For a resource that"
                     + " stores data it asks for a tested backup, unless the stack checks recovery points.",
             "Exit 0 when the lift is in force; 2 for bad input; 3 when others must sign; 5 when it is not in force yet; 6 when an administrator must act."
         })
-public final class GuardLiftCommand implements Callable<Integer> {
+public final class GuardLiftCommand extends CliCommand {
     private static final int DIGEST_LENGTH = 32;
-
-    private final UserSession user;
-
-    @Spec
-    private CommandSpec spec;
 
     @ArgGroup(multiplicity = "1")
     private Subject subject;
@@ -107,18 +96,6 @@ public final class GuardLiftCommand implements Callable<Integer> {
                     "the folder with the settings, or the guard's file (default: this folder, one that you installed from, or ~/holdpoint)")
     private Path folder;
 
-    @Option(
-            names = "--key",
-            paramLabel = "PATH",
-            description = "your key; by default the one in ~/.ssh that may sign settings")
-    private Path key;
-
-    @Option(
-            names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "how long to wait until the lift is in force (default: ${DEFAULT-VALUE})")
-    private int timeout = 120;
-
     @Mixin
     private LiftOptions options = new LiftOptions();
 
@@ -132,37 +109,31 @@ public final class GuardLiftCommand implements Callable<Integer> {
     private ClusterOptions cluster = new ClusterOptions();
 
     @Mixin
-    private CloneOptions clone = new CloneOptions();
+    private RouteOptions routing = new RouteOptions();
 
-    public GuardLiftCommand() {
-        this(UserSession.ofProcess());
-    }
+    public GuardLiftCommand() {}
 
     public GuardLiftCommand(UserSession user) {
-        this.user = user;
+        super(user);
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            Dialog dialog = new Dialog(spec, user);
-            Optional<LedgerSettings> ledger = folder == null && cluster.flags().isEmpty()
-                    ? LedgerSettings.ifInRepository(clone, dialog)
-                    : Optional.empty();
-            if (ledger.isPresent()) {
-                try (SettingsRoute route = new PullRequestRoute(ledger.get(), dialog, Duration.ofSeconds(timeout))) {
-                    return run(route, () -> RefusedChange.inGit(ledger.get(), subject.change, spec));
-                }
+    protected int run() {
+        Optional<LedgerSettings> ledger =
+                folder == null && cluster.flags().isEmpty() ? routing.ledgerIfInRepository(terminal) : Optional.empty();
+        if (ledger.isPresent()) {
+            try (SettingsRoute route = new PullRequestRoute(ledger.get(), terminal, routing.timeout())) {
+                return liftBy(route, () -> RefusedChange.inGit(ledger.get(), subject.change, terminal));
             }
-            try (KubernetesClient client = cluster.client();
-                    SettingsRoute route = new InstallerRoute(
-                            client, Optional.ofNullable(folder), dialog, Duration.ofSeconds(timeout))) {
-                return run(route, () -> RefusedChange.inCluster(client, subject.change));
-            }
-        });
+        }
+        try (KubernetesClient client = cluster.client();
+                SettingsRoute route =
+                        new InstallerRoute(client, Optional.ofNullable(folder), terminal, routing.timeout())) {
+            return liftBy(route, () -> RefusedChange.inCluster(client, subject.change));
+        }
     }
 
-    private int run(SettingsRoute route, Supplier<RefusedChange> refused) {
+    private int liftBy(SettingsRoute route, Supplier<RefusedChange> refused) {
         return subject.change == null
                 ? forAddress(AppliedGuard.read(route, subject.guarded.name), subject.guarded.address)
                 : forChange(route, refused.get());
@@ -171,15 +142,14 @@ public final class GuardLiftCommand implements Callable<Integer> {
     private int forAddress(AppliedGuard applied, String address) {
         if (other != null) {
             WantedLifts wanted = new WantedLifts(applied, List.of(other.lift(applied, address)));
-            wanted.lines().forEach(this::say);
+            wanted.lines().forEach(terminal::say);
             return lift(
                     List.of(wanted),
                     "holdpoint guard lift " + applied.name() + " " + ShellWord.of(address) + other.flags(),
                     "propose the change again");
         }
         if (applied.allowsMaintenance()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "this stack's policies have `maintenance: true`, so a lift must name its resource and effect. Propose the change, and run the command that its refusal prints");
         }
         LiftStatus lift = new LiftStatus();
@@ -194,19 +164,18 @@ public final class GuardLiftCommand implements Callable<Integer> {
 
     private int forChange(SettingsRoute route, RefusedChange refused) {
         if (other != null) {
-            throw Dialog.wrong("--from-stack needs a guard and an address instead of --for");
+            throw UserError.badInput("--from-stack needs a guard and an address instead of --for");
         }
         LiftsFile needs = refused.needs();
-        masked.complete(needs.lifts(), question -> user.ask(spec, question));
+        masked.complete(needs.lifts(), terminal::ask);
         List<WantedLifts> wanted = WantedLifts.of(route, needs.stack(), needs.lifts());
-        say("On the stack " + needs.stack() + ", " + refused.name() + " needs these lifts:");
-        wanted.stream().flatMap(WantedLifts::lines).distinct().forEach(this::say);
+        terminal.say("On the stack " + needs.stack() + ", " + refused.name() + " needs these lifts:");
+        wanted.stream().flatMap(WantedLifts::lines).distinct().forEach(terminal::say);
         digest = Sha256.of((List.of(needs.stack()) + SettingsYaml.text(List.of(), needs.lifts()))
                         .getBytes(StandardCharsets.UTF_8))
                 .shortName(DIGEST_LENGTH);
         if (confirmed != null && !confirmed.equals(digest)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "nothing was signed: these are other lifts than --confirm was for. Read them, and run the command without it");
         }
         return lift(wanted, "holdpoint guard lift --for " + refused.name(), needs.planAgain());
@@ -229,14 +198,15 @@ public final class GuardLiftCommand implements Callable<Integer> {
         boolean complete = route.deliver(
                 title, all.stream().map(wanted -> lift(wanted, notes)).toList());
         if (complete) {
-            say("The lift is in force. Now " + nextStep + ": a change that was opened before the lift stays refused.");
+            terminal.say("The lift is in force. Now " + nextStep
+                    + ": a change that was opened before the lift stays refused.");
         } else if (route instanceof PullRequestRoute) {
-            say("Once it is in force, " + nextStep + ".");
+            terminal.say("Once it is in force, " + nextStep + ".");
         } else {
-            say("When you have their signatures, apply it:");
-            say("  " + command + (folder == null ? "" : " --dir " + ShellWord.of(folder)) + cluster.flags());
+            terminal.say("When you have their signatures, apply it:");
+            terminal.say("  " + command + (folder == null ? "" : " --dir " + ShellWord.of(folder)) + cluster.flags());
         }
-        notes.forEach(this::say);
+        notes.forEach(terminal::say);
         return complete ? Exit.DONE : Exit.HUMANS;
     }
 
@@ -268,7 +238,8 @@ public final class GuardLiftCommand implements Callable<Integer> {
         if (stack.recoveryPoints != null
                 && DataKind.ofType(facts.type()).isPresent()
                 && Address.stack(address).isEmpty()) {
-            say("No backup record is needed: Holdpoint waits for a recovery point before it destroys " + address + ".");
+            terminal.say("No backup record is needed: Holdpoint waits for a recovery point before it destroys "
+                    + address + ".");
             return false;
         }
         return true;
@@ -290,11 +261,10 @@ public final class GuardLiftCommand implements Callable<Integer> {
             return kept;
         }
         applied.requireInForce();
-        UserKey own = file.editor().key(Optional.ofNullable(key), user.environment());
+        UserKey own = file.editor().key(routing.key(), user.environment());
         file.requireNoUnseenLift(applied.guard(), wanted.addresses(), own);
         List<GuardLift> lifts = wanted.lifts().stream()
-                .map(it -> written.apply(it)
-                        .orElseGet(() -> options.lift(it, question -> user.ask(spec, question), user.clock())))
+                .map(it -> written.apply(it).orElseGet(() -> options.lift(it, terminal::ask, user.clock())))
                 .toList();
         lifts.forEach(lift -> describe(applied, lift));
         boolean signed = file.editor().isSignedBy(own);
@@ -308,41 +278,40 @@ public final class GuardLiftCommand implements Callable<Integer> {
             confirm(wanted);
         }
         if (!SettingsSet.same(checked, file.guard())) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "nothing was signed: " + file.editor().file()
-                            + " was edited meanwhile. Read it, and run this command again");
+            throw UserError.badInput("nothing was signed: " + file.editor().file()
+                    + " was edited meanwhile. Read it, and run this command again");
         }
         if (file.differsFrom(lifts)) {
             file.add(lifts, applied.guard(), own, now);
         } else if (!signed) {
             file.editor().sign(own);
         }
-        say("Signed version " + file.guard().getSpec().version + " of the guard " + applied.name() + ".");
+        terminal.say("Signed version " + file.guard().getSpec().version + " of the guard " + applied.name() + ".");
         return lifts;
     }
 
     private void confirm(WantedLifts wanted) {
         if (wanted.guard().route() instanceof PullRequestRoute) {
-            new SigningPrompt(new Dialog(spec, user)).type(wanted.addresses());
+            new SigningPrompt(terminal).type(wanted.addresses());
         } else {
             confirm("Sign this?", "Without a terminal, read the list above, and add --confirm " + digest);
         }
     }
 
     private void confirm(String question, String otherwise) {
-        if (!user.ask(spec, question + " [y/N] ").matches("(?i)y|yes")) {
+        if (!terminal.confirms(question)) {
             throw new UserError(Exit.HUMANS, "nothing was signed. " + otherwise);
         }
     }
 
     private void describe(AppliedGuard applied, GuardLift lift) {
-        say("Lift of " + applied.name() + " for " + lift.address + ", until " + lift.until);
+        terminal.say("Lift of " + applied.name() + " for " + lift.address + ", until " + lift.until);
         if (lift.dataNotNeeded != null) {
-            say("No backup exists, and the data is not needed: " + lift.dataNotNeeded);
+            terminal.say("No backup exists, and the data is not needed: " + lift.dataNotNeeded);
         }
         if (lift.backup != null) {
-            say("Backup: " + lift.backup.copy + ", taken " + lift.backup.taken + ", restored " + lift.backup.restored);
+            terminal.say("Backup: " + lift.backup.copy + ", taken " + lift.backup.taken + ", restored "
+                    + lift.backup.restored);
         }
     }
 
@@ -352,10 +321,5 @@ public final class GuardLiftCommand implements Callable<Integer> {
                 ? until
                 : Collections.min(
                         List.of(until, Instant.parse(lift.backup.taken).plus(TestedBackup.FRESH)));
-    }
-
-    private void say(String line) {
-        spec.commandLine().getOut().println(Sentences.visible(line));
-        spec.commandLine().getOut().flush();
     }
 }

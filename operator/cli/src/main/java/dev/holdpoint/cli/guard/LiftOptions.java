@@ -3,7 +3,6 @@ package dev.holdpoint.cli.guard;
 import dev.holdpoint.api.BackupRecord;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.LiftStatus;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.verdict.input.DataWaiver;
 import dev.holdpoint.core.verdict.input.TestedBackup;
@@ -65,15 +64,16 @@ final class LiftOptions {
                 .map(it -> it.address)
                 .toList();
         if (notNeeded != null && (!bound || noBackup || namesBackup())) {
-            throw wrong("--data-not-needed needs --for CHANGE, and cannot be combined with --backup or --no-backup");
+            throw UserError.badInput(
+                    "--data-not-needed needs --for CHANGE, and cannot be combined with --backup or --no-backup");
         }
         if (bound && noBackup && !data.isEmpty()) {
-            throw wrong("--no-backup says that nothing is destroyed, but this change destroys "
+            throw UserError.badInput("--no-backup says that nothing is destroyed, but this change destroys "
                     + Sentences.visible(String.join(", ", data))
                     + ". If that data is not needed, say why with --data-not-needed");
         }
         if (bound && namesBackup() && data.size() != 1) {
-            throw wrong("--backup is for one resource, and " + data.size()
+            throw UserError.badInput("--backup is for one resource, and " + data.size()
                     + " of this change need a backup. Leave it out, and answer for each");
         }
     }
@@ -123,7 +123,7 @@ final class LiftOptions {
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         Instant end = until == null ? now.plus(TestedBackup.FRESH) : time("--until", until, now);
         if (!end.isAfter(now) || end.isAfter(now.plus(LiftHistory.LONGEST))) {
-            throw wrong("--until must be within the next seven days");
+            throw UserError.badInput("--until must be within the next seven days");
         }
         GuardLift lift = new GuardLift();
         lift.address = wanted.address;
@@ -140,12 +140,14 @@ final class LiftOptions {
         }
         lift.dataNotNeeded = notNeeded == null ? ask.apply("Why is its data not needed? ") : notNeeded.strip();
         if (!lift.dataNotNeeded.matches("\\P{C}{1,200}")) {
-            throw wrong("nothing was lifted. Say in one line of at most 200 characters why the data is not needed");
+            throw UserError.badInput(
+                    "nothing was lifted. Say in one line of at most 200 characters why the data is not needed");
         }
         if (wanted.waits && until == null) {
             lift.until = end.plus(DataWaiver.WAIT).toString();
         } else if (wanted.waits && !end.isAfter(now.plus(DataWaiver.WAIT))) {
-            throw wrong("a lift without a backup counts only after 24 hours here, so --until must be later than that");
+            throw UserError.badInput(
+                    "a lift without a backup counts only after 24 hours here, so --until must be later than that");
         }
         return lift;
     }
@@ -153,7 +155,7 @@ final class LiftOptions {
     private static boolean hasBackup(String address, UnaryOperator<String> ask) {
         String answer = ask.apply("Have you restored a backup of " + Sentences.visible(address) + " as a test? [y/n] ");
         if (!answer.matches("(?i)y|yes|n|no")) {
-            throw wrong(
+            throw UserError.badInput(
                     "nothing was lifted. Name a tested backup with --backup, --taken and --restored, or say why none is needed with --data-not-needed");
         }
         return answer.matches("(?i)y|yes");
@@ -162,7 +164,7 @@ final class LiftOptions {
     private boolean wantsBackup(boolean needed) {
         boolean given = namesBackup();
         if (given && noBackup) {
-            throw wrong("--no-backup cannot be combined with --backup, --taken or --restored");
+            throw UserError.badInput("--no-backup cannot be combined with --backup, --taken or --restored");
         }
         return given || (needed && !noBackup);
     }
@@ -175,10 +177,11 @@ final class LiftOptions {
                 "Destroying " + address
                         + " needs a tested backup. Stop all writes, take one, and restore it elsewhere.\nWhere is the backup (ARN or URL)? ");
         if (!COPY.matcher(backup.copy).matches()) {
-            throw wrong("--backup must be an ARN, URL or name of 3 to 512 characters, without spaces");
+            throw UserError.badInput("--backup must be an ARN, URL or name of 3 to 512 characters, without spaces");
         }
         if (TestedBackup.isAutomatic(backup.copy) || backup.copy.startsWith("rds:")) {
-            throw wrong(backup.copy + " is an automatic backup, which is deleted with its resource. Take a manual one");
+            throw UserError.badInput(
+                    backup.copy + " is an automatic backup, which is deleted with its resource. Take a manual one");
         }
         Instant made = time(
                 "--taken",
@@ -190,8 +193,9 @@ final class LiftOptions {
                 clock.instant());
         Instant now = clock.instant();
         if (!new TestedBackup(backup.copy, made, tested).counts(now, now)) {
-            throw wrong("the backup must have been taken in the last three days, and restored between then and now ("
-                    + now.truncatedTo(ChronoUnit.SECONDS) + ")");
+            throw UserError.badInput(
+                    "the backup must have been taken in the last three days, and restored between then and now ("
+                            + now.truncatedTo(ChronoUnit.SECONDS) + ")");
         }
         backup.taken = made.toString();
         backup.restored = tested.toString();
@@ -201,7 +205,7 @@ final class LiftOptions {
     private static String answer(String flag, UnaryOperator<String> ask, String question) {
         String text = flag == null ? ask.apply(question) : flag.strip();
         if (text.isEmpty()) {
-            throw wrong(
+            throw UserError.badInput(
                     "nothing was lifted. Name the backup with --backup, --taken and --restored, or pass --no-backup if the change does not destroy the resource");
         }
         return text;
@@ -215,12 +219,8 @@ final class LiftOptions {
                             : OffsetDateTime.parse(text.replaceFirst(" ", "T")).toInstant())
                     .truncatedTo(ChronoUnit.SECONDS);
         } catch (DateTimeException e) {
-            throw wrong(what + ": '" + Sentences.visible(text) + "' is not a time with a zone; write it as "
-                    + now.truncatedTo(ChronoUnit.HOURS));
+            throw UserError.badInput(what + ": '" + Sentences.visible(text)
+                    + "' is not a time with a zone; write it as " + now.truncatedTo(ChronoUnit.HOURS));
         }
-    }
-
-    private static UserError wrong(String why) {
-        return new UserError(Exit.BAD_INPUT, why);
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.guard;
 
 import dev.holdpoint.api.LiftStatus;
-import dev.holdpoint.cli.route.Dialog;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.AddressPatterns;
@@ -34,15 +34,15 @@ final class MaskedAddresses {
                 if (full.equals(lift.address)
                         || !AddressPatterns.isExact(full)
                         || !shape(full).equals(shape(lift.address))) {
-                    throw Dialog.wrong("nothing was lifted. Give the address " + shown
+                    throw UserError.badInputLine("nothing was lifted. Give the address " + shown
                             + " with its real key, at the prompt or with --address");
                 }
                 lift.address = full;
             }
         }
         if (!left.isEmpty()) {
-            throw Dialog.wrong("the refusal has no masked address for --address " + Sentences.visible(left.peek())
-                    + "; leave it out");
+            throw UserError.badInputLine(
+                    "the refusal has no masked address for --address " + left.peek() + "; leave it out");
         }
     }
 

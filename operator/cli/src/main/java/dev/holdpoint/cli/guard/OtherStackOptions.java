@@ -3,7 +3,7 @@ package dev.holdpoint.cli.guard;
 import dev.holdpoint.api.LiftEffectName;
 import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.cli.ShellWord;
-import dev.holdpoint.cli.route.Dialog;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
 import dev.holdpoint.core.verdict.input.DataWaiver;
@@ -37,7 +37,8 @@ final class OtherStackOptions {
 
     LiftStatus lift(AppliedGuard applied, String address) {
         if (stack.equals(applied.guard().getSpec().stack)) {
-            throw Dialog.wrong("--from-stack names the guard's own stack; use the command that the refusal prints");
+            throw UserError.badInput(
+                    "--from-stack names the guard's own stack; use the command that the refusal prints");
         }
         TypeFacts facts = applied.covered(address);
         LiftStatus lift = new LiftStatus();

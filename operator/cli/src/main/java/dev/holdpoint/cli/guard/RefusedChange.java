@@ -1,16 +1,15 @@
 package dev.holdpoint.cli.guard;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeName;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.cli.clone.Clone;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.core.approval.SshPublicKey;
@@ -21,7 +20,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** A change whose plan lacks lifts. */
 record RefusedChange(ChangeName name, LiftsFile needs) {
@@ -41,34 +39,32 @@ record RefusedChange(ChangeName name, LiftsFile needs) {
     }
 
     /** Reads the change's review, which the operator must have signed. */
-    static RefusedChange inGit(LedgerSettings ledger, String given, CommandSpec spec) {
+    static RefusedChange inGit(LedgerSettings ledger, String given, UserTerminal terminal) {
         ChangeRemote remote = ledger.remote();
-        ChangeName name = ChangeResolver.of(remote, spec).one(given);
+        ChangeName name = ChangeResolver.of(remote, terminal).one(given);
         String head = remote.fetch(name);
         String path = name.folder() + LiftsFile.NAME;
         try {
             // A file that the commit only inherits could be anybody's.
             byte[] json = remote.local()
                     .file(head, path)
-                    .filter(any -> remote.git()
-                                    .attempt("cat-file", "-e", head + "^:" + path)
-                                    .exit()
-                            != 0)
+                    .filter(any -> !remote.git().succeeds("cat-file", "-e", head + "^:" + path))
                     .orElseThrow(() -> needsNone(name.toString(), "why"));
             if (!SignedCommit.isSignedBy(
                     remote.git().bytes("cat-file", "commit", head),
                     SshPublicKey.parseLine(ledger.repository().operatorKey).orThrow())) {
-                throw new UserError(
-                        Exit.REFUSED, "the operator has not signed the review of " + name + "; wait for its next plan");
+                throw UserError.refused(
+                        "the operator has not signed the review of " + name + "; wait for its next plan");
             }
-            return new RefusedChange(name, new JsonMapper().readValue(json, LiftsFile.class));
+            return new RefusedChange(name, Mappers.JSON.readValue(json, LiftsFile.class));
         } catch (Clone.Odd | IOException e) {
-            throw Dialog.wrong("cannot read " + path + "; use the CLI of the installed release: " + e.getMessage());
+            throw UserError.badInputLine(
+                    "cannot read " + path + "; use the CLI of the installed release: " + e.getMessage());
         }
     }
 
     private static UserError needsNone(String name, String command) {
-        return Dialog.wrong(name
+        return UserError.badInputLine(name
                 + " has no plan that was refused for a missing lift, or its policies lack `maintenance: true`. `holdpoint "
                 + command + " " + name + "` says what it needs");
     }

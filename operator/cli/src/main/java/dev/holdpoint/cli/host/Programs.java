@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.host;
 
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ public record Programs(Map<String, String> environment, boolean windows) {
                 .findFirst();
     }
 
-    /** The word with which {@link ProcessBuilder} starts a program. On Windows it looks for {@code .exe} files only. */
+    /** The word with which {@link ProgramCall} starts a program. On Windows it looks for {@code .exe} files only. */
     public String startable(String name) {
         return windows ? find(name).map(Path::toString).orElse(name) : name;
     }
@@ -83,14 +82,10 @@ public record Programs(Map<String, String> environment, boolean windows) {
 
     /** {@link System#console} also depends on stdout and on the Java version, so a shell is asked if there is one. */
     @SuppressWarnings("SystemConsoleNull")
-    public boolean inputIsTerminal() throws IOException, InterruptedException {
+    public boolean inputIsTerminal() throws IOException {
         if (windows || !Files.isExecutable(POSIX_SHELL)) {
             return System.console() != null;
         }
-        return new ProcessBuilder(POSIX_SHELL.toString(), "-c", "test -t 0")
-                        .redirectInput(Redirect.INHERIT)
-                        .start()
-                        .waitFor()
-                == 0;
+        return new ProgramCall(List.of(POSIX_SHELL.toString(), "-c", "test -t 0")).runAttached() == 0;
     }
 }

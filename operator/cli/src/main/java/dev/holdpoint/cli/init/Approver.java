@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.forge.ForgeDirectory;
@@ -23,7 +24,7 @@ record Approver(ForgeDirectory.Profile profile, List<SshPublicKey> keys, List<St
         String[] parts = given.strip().split("=", 2);
         ForgeDirectory.Profile profile = ForgeLogin.find(forge, parts[0]);
         if (profile.bot()) {
-            throw InitContext.wrong(profile.login() + " is a bot; an approver must be a person");
+            throw UserError.badInputLine(profile.login() + " is a bot; an approver must be a person");
         }
         if (parts.length == 2) {
             return new Approver(

@@ -6,6 +6,7 @@ import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.cli.init.CloudAnswers.Pair;
 import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.StateBackend;
 import java.io.IOException;
@@ -93,7 +94,7 @@ final class AwsRolesModule {
         Path main = first.resolve("main.tf");
         Path other = folder.root().resolve("aws-roles-" + account);
         boolean taken = files.containsKey(main)
-                || (Files.exists(main) && !context.files().text(main).contains("[\"" + account + "\"]"));
+                || (Files.exists(main) && !SettingsReader.text(main).contains("[\"" + account + "\"]"));
         Path module = taken || Files.exists(other) ? other : first;
         if (!Files.exists(module.resolve("main.tf"))) {
             if (!issuerSought) {

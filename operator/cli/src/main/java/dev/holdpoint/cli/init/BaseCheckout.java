@@ -2,6 +2,7 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,7 +88,7 @@ final class BaseCheckout {
         GitWork.Result result = new GitWork(folder.path(), environment).attempt(words.toArray(String[]::new));
         if (result.exit() != 0) {
             String said = result.said().lines().reduce((first, last) -> last).orElse("");
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "cannot " + action + " " + repository.url + " (" + said + "); check that it exists and that "
                             + (login.isPresent()
                                     ? "the reader's token can read it"

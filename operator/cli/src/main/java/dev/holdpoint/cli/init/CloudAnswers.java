@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.init.CloudOptions.Flag;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,7 +53,7 @@ final class CloudAnswers {
     String required(Flag flag, String stack, String question, Optional<String> usual) {
         return given(flag, stack)
                 .or(() -> ask(flag, question, usual))
-                .orElseThrow(() -> InitContext.wrong("the stack " + stack + " also needs " + flag.option()));
+                .orElseThrow(() -> UserError.badInputLine("the stack " + stack + " also needs " + flag.option()));
     }
 
     /** The identities of the plan and the apply; empty if neither is given. */
@@ -73,7 +74,7 @@ final class CloudAnswers {
     record Pair(String plan, String apply) {
         Pair {
             if (plan.equalsIgnoreCase(apply)) {
-                throw InitContext.wrong("plans and applies cannot both use " + plan
+                throw UserError.badInputLine("plans and applies cannot both use " + plan
                         + "; plans run before anyone approves, so give them a read-only identity");
             }
         }
@@ -93,7 +94,7 @@ final class CloudAnswers {
         for (Flag flag : Flag.values()) {
             for (String stack : context.options().cloud.byStack(flag).keySet()) {
                 if (!stack.isEmpty() && !stacks.contains(stack)) {
-                    throw InitContext.wrong(
+                    throw UserError.badInputLine(
                             flag.option() + " names " + stack + ", but the stacks are: " + String.join(", ", stacks));
                 }
                 if (!used.contains(Map.entry(flag, stack))) {

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.CloudVariable;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.review.derive.CloudEnvironment;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -123,7 +124,7 @@ final class CloudOptions {
         /** The error does not quote the value, which may be a key that was pasted by mistake. */
         String valid(String value) {
             if (!accepts(value)) {
-                throw InitContext.wrong(option() + " takes " + expected);
+                throw UserError.badInputLine(option() + " takes " + expected);
             }
             return value;
         }
@@ -135,7 +136,7 @@ final class CloudOptions {
         for (String given : given(flag)) {
             String[] parts = (given.matches("[\\w./-]+=.*") ? given : "=" + given).split("=", 2);
             if (values.put(parts[0], flag.valid(parts[1].strip())) != null) {
-                throw InitContext.wrong(flag.option() + " is given twice for "
+                throw UserError.badInputLine(flag.option() + " is given twice for "
                         + (parts[0].isEmpty() ? "all stacks; write STACK=VALUE for one stack" : parts[0]));
             }
         }
@@ -162,19 +163,19 @@ final class CloudOptions {
     void check() {
         Stream.of(Flag.values()).forEach(this::byStack);
         if (!awsProfiles.values().stream().allMatch(Flag.AWS_ACCOUNT::accepts)) {
-            throw InitContext.wrong("--aws-profile takes a profile and its account ID, such as prod=123456789012");
+            throw UserError.badInput("--aws-profile takes a profile and its account ID, such as prod=123456789012");
         }
         if (issuer != null && !ClusterIssuer.isValid(issuer)) {
-            throw InitContext.wrong("--oidc-issuer takes an https URL without a user or a query");
+            throw UserError.badInput("--oidc-issuer takes an https URL without a user or a query");
         }
         for (CloudVariable variable : CloudIdentities.variables(environment)) {
             if (!CloudEnvironment.isAllowed(variable)) {
-                throw InitContext.wrong(
+                throw UserError.badInputLine(
                         "--cloud-env cannot set " + variable.name
                                 + "; it takes AWS_, GOOGLE_, ARM_ and AZURE_ variables with up to 512 ASCII characters. Keys and passwords belong in the stack's secrets");
             }
             if (CloudIdentities.IDENTITY.contains(variable.name)) {
-                throw InitContext.wrong(
+                throw UserError.badInputLine(
                         "--cloud-env cannot set " + variable.name
                                 + ", because plans and applies would share one identity; use that cloud's plan and apply flags");
             }

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.ControlPlaneNames;
 import dev.holdpoint.kubernetes.KubeFailure;
@@ -8,6 +9,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -89,7 +91,7 @@ record ClusterFacts(
                             .orElse(List.of()),
                     warnings);
         } catch (UserError | Stalled e) {
-            throw InitContext.wrong(e.getMessage() + otherwise);
+            throw UserError.badInputLine(e.getMessage() + otherwise);
         } catch (Unavailable e) {
             throw new Unavailable(e.getMessage() + otherwise, e);
         }
@@ -112,7 +114,7 @@ record ClusterFacts(
 
     private static String user(String name) {
         if (!USER.matcher(name).matches()) {
-            throw InitContext.wrong("the installer cannot be '" + name
+            throw UserError.badInputLine("the installer cannot be '" + name
                     + "'; pass --installer with a user name of letters, digits and @._:/|+=~-");
         }
         return name;
@@ -135,16 +137,7 @@ record ClusterFacts(
                                         .withName("kubeadm-config")
                                         .get()))
                 .ifPresent(kubeadm -> values.put("joiners", List.of("kubernetes-admin")));
-        permitted(
-                        "mutators",
-                        warnings,
-                        () -> KubeFailure.of(
-                                "read the mutating webhooks",
-                                () -> client.admissionRegistration()
-                                        .v1()
-                                        .mutatingWebhookConfigurations()
-                                        .list()
-                                        .getItems()))
+        permitted("mutators", warnings, () -> ClusterObjects.all(client, MutatingWebhookConfiguration.class))
                 .ifPresent(webhooks -> values.put(
                         "mutators",
                         webhooks.stream()

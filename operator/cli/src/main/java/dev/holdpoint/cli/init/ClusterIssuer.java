@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.init;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.ports.Stalled;
@@ -35,7 +35,7 @@ final class ClusterIssuer {
             try (KubernetesClient client = options.cluster.client()) {
                 String document = KubeFailure.of(
                         "read the cluster's OIDC configuration", () -> client.raw("/.well-known/openid-configuration"));
-                String issuer = new ObjectMapper()
+                String issuer = Mappers.JSON
                         .readTree(Objects.requireNonNullElse(document, "{}"))
                         .path("issuer")
                         .asText();

@@ -6,6 +6,7 @@ import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.ports.CommitStyle;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ record Contributors(List<PersonSpec> authors, List<AgentSpec> bots, List<String>
         for (String login : context.options().authors) {
             ForgeDirectory.Profile profile = ForgeLogin.find(forge, login);
             if (profile.bot()) {
-                throw InitContext.wrong(profile.login() + " is a bot; name it with --bot");
+                throw UserError.badInputLine(profile.login() + " is a bot; name it with --bot");
             }
             if (found.isNew(forge, profile, roster, own)) {
                 found.addAuthor(forge, profile, roster);
@@ -85,7 +86,7 @@ record Contributors(List<PersonSpec> authors, List<AgentSpec> bots, List<String>
             return false;
         }
         if (own.stream().anyMatch(it -> it.id() == profile.id())) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "Holdpoint itself uses the account " + profile.login() + "; an author or a bot needs another one");
         }
         return true;
@@ -93,12 +94,12 @@ record Contributors(List<PersonSpec> authors, List<AgentSpec> bots, List<String>
 
     private void addAuthor(ForgeDirectory forge, ForgeDirectory.Profile profile, RosterSpec roster) {
         if (Boolean.TRUE.equals(roster.solo)) {
-            throw InitContext.wrong("the roster of someone who works alone has no room for the author "
+            throw UserError.badInputLine("the roster of someone who works alone has no room for the author "
                     + profile.login() + "; it needs a second approver first (docs/install/work-alone.md)");
         }
         PersonSpec person = StarterFiles.person(profile, forge.forge());
         if (people(roster).anyMatch(it -> it.name.equals(person.name))) {
-            throw InitContext.wrong("the roster has a person called " + person.name
+            throw UserError.badInputLine("the roster has a person called " + person.name
                     + " without this account. If that is " + profile.login() + ", add {forge: " + forge.forge()
                     + ", id: " + profile.id() + "} to their forgeAccounts with `holdpoint settings edit`");
         }
@@ -114,7 +115,7 @@ record Contributors(List<PersonSpec> authors, List<AgentSpec> bots, List<String>
         String name = ForgeLogin.rosterName(profile);
         bot.account = StarterFiles.AGENTS + name;
         if (agents(roster).anyMatch(it -> it.account.equals(bot.account))) {
-            throw InitContext.wrong("the roster has an agent called " + name + " without this account. If that is "
+            throw UserError.badInputLine("the roster has an agent called " + name + " without this account. If that is "
                     + profile.login() + ", add {forge: " + forge.forge() + ", id: " + profile.id()
                     + "} to its forgeAccounts with `holdpoint settings edit`");
         }
@@ -136,7 +137,7 @@ record Contributors(List<PersonSpec> authors, List<AgentSpec> bots, List<String>
                 .map(it -> it.name)
                 .filter(it -> it.equalsIgnoreCase(name) || it.equals(ForgeLogin.simplified(name)))
                 .findFirst()
-                .orElseThrow(() -> InitContext.wrong("the owner " + name + " is not on the roster, which has "
+                .orElseThrow(() -> UserError.badInputLine("the owner " + name + " is not on the roster, which has "
                         + people(roster).map(it -> it.name).collect(Collectors.joining(", "))));
     }
 

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.StateCopiesSpec;
+import dev.holdpoint.cli.UserError;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -8,7 +9,6 @@ import picocli.CommandLine.Option;
 
 /** The flags of {@code init} that name the bucket for state copies. */
 final class CopiesOptions {
-
     @Option(
             names = "--copies",
             paramLabel = "s3://BUCKET[/PREFIX]",
@@ -31,12 +31,12 @@ final class CopiesOptions {
     Optional<StateCopiesSpec> spec(InitContext context) {
         if (location == null) {
             if (Stream.of(region, endpoint, caFile).anyMatch(flag -> flag != null)) {
-                throw InitContext.wrong("--copies-region, --copies-endpoint and --copies-ca-file need --copies");
+                throw UserError.badInput("--copies-region, --copies-endpoint and --copies-ca-file need --copies");
             }
             return Optional.empty();
         }
         if (region == null) {
-            throw InitContext.wrong("--copies needs --copies-region; most stores other than AWS accept us-east-1");
+            throw UserError.badInput("--copies needs --copies-region; most stores other than AWS accept us-east-1");
         }
         String[] parts =
                 location.replaceFirst("^s3://", "").replaceFirst("/+$", "").split("/", 2);
@@ -56,7 +56,7 @@ final class CopiesOptions {
     /** The error does not quote the value, because a URL may contain a password. */
     private static String valid(String value, String pattern, String otherwise) {
         if (value != null && !value.matches(pattern)) {
-            throw InitContext.wrong(otherwise);
+            throw UserError.badInputLine(otherwise);
         }
         return value;
     }

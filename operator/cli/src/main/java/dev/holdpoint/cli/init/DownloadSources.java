@@ -4,6 +4,7 @@ import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.ModuleDownloads;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptCommand;
 import dev.holdpoint.cli.adopt.AdoptOptions;
 import dev.holdpoint.cli.adopt.SettingsYaml;
@@ -56,7 +57,7 @@ record DownloadSources(
         sample.capabilities = new CapabilitiesSpec();
         sources.applyTo(sample);
         CrdSchema.of("InfrastructureStack").problem(SettingsYaml.tree(sample)).ifPresent(problem -> {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "--module-registry, --release-mirror, --provider-mirror and --provider-registry take an https URL without a user or a query ("
                             + problem + ")");
         });

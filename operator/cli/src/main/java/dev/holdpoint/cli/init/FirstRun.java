@@ -5,12 +5,11 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StateCopiesSpec;
 import dev.holdpoint.cli.EgressRule;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.Home;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
@@ -77,10 +76,9 @@ final class FirstRun {
                 .filter(person -> person.name.equals(team.caller().orElseThrow().name()))
                 .forEach(person -> StarterFiles.addKey(person, it.key(), now.toString())));
         CanonicalSettings texts = new CanonicalSettings();
-        if (texts.roster(roster) instanceof Parsed.Bad<Roster>(var reason)) {
-            throw InitContext.wrong("these accounts make no valid roster: " + reason
-                    + "; --approver LOGIN=FILE.pub chooses a person's key");
-        }
+        texts.roster(roster)
+                .orThrow(reason -> UserError.badInputLine("these accounts make no valid roster: " + reason
+                        + "; --approver LOGIN=FILE.pub chooses a person's key"));
         pin = texts.document(roster).fingerprint().toString();
         secrets = SecretsPlace.of(context, folder, pin);
         NewFiles.demandAbsent(
@@ -93,13 +91,13 @@ final class FirstRun {
         repository.baseBranch =
                 Objects.requireNonNullElse(options.branch, users.operator().defaultBranch());
         if (repository.baseBranch.isBlank()) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     site.url().page() + " has no default branch; push a first commit, or pass --branch");
         }
         Optional<String> login =
                 Optional.of(users.reader().username() + ":" + users.reader().token());
         if (BaseCheckout.hasLedger(repository, login)) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     repository.url
                             + " has the branch holdpoint-ledger of another installation, and new keys cannot continue that ledger. To add stacks to that installation, run init on its folder. If it is gone for good, keep the branch under another name, delete holdpoint-ledger, and run this again");
         }

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.forge.ForgeDirectory;
 import java.util.Locale;
 
@@ -13,10 +14,10 @@ final class ForgeLogin {
     static ForgeDirectory.Profile find(ForgeDirectory forge, String given) {
         String login = given.strip().replaceFirst("^@", "").replaceFirst("^app/(.+)", "$1[bot]");
         if (!login.matches("\\w[-\\w.]{0,254}(\\[bot])?")) {
-            throw InitContext.wrong("'" + login + "' is not a login; give the user name on " + forge.forge());
+            throw UserError.badInputLine("'" + login + "' is not a login; give the user name on " + forge.forge());
         }
         return forge.user(login)
-                .orElseThrow(() -> InitContext.wrong(forge.forge() + " has no user " + login
+                .orElseThrow(() -> UserError.badInputLine(forge.forge() + " has no user " + login
                         + " that the token can see; check the spelling"
                         + (login.matches("(?i)renovate|dependabot")
                                 ? ". On GitHub, the App is '" + login + "[bot]'"

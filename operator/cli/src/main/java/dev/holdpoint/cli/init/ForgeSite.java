@@ -6,6 +6,7 @@ import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.api.RepositorySpec;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.forge.ForgeProbe;
@@ -60,7 +61,7 @@ record ForgeSite(RepositoryUrl url, ForgeType type, Optional<String> caBundle, F
         try {
             return new ForgeSite(url, type, caBundle, ForgeAddress.of(repository));
         } catch (Stalled e) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     url.page() + " is not the address of a repository on " + type + "; give https://HOST/OWNER/NAME");
         }
     }
@@ -69,7 +70,7 @@ record ForgeSite(RepositoryUrl url, ForgeType type, Optional<String> caBundle, F
         return Stream.of(ForgeType.values())
                 .filter(type -> type.name().equalsIgnoreCase(name))
                 .findFirst()
-                .orElseThrow(() -> InitContext.wrong("type Gitea, Forgejo, GitHub or GitLab"));
+                .orElseThrow(() -> UserError.badInput("type Gitea, Forgejo, GitHub or GitLab"));
     }
 
     /** The ChangeRepository's spec without its branch and keys. */

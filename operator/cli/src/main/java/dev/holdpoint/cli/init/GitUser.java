@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.ForgeType;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.forge.GitHubApp;
 import dev.holdpoint.git.Trust;
@@ -21,7 +22,7 @@ record GitUser(String token, Optional<ForgeDirectory.Profile> account, Map<Strin
     static String token(String text) {
         String token = text.strip();
         if (token.length() > MAX_TOKEN || !token.matches("[!-~]+")) {
-            throw InitContext.wrong("expected one token, without spaces or other text");
+            throw UserError.badInput("expected one token, without spaces or other text");
         }
         return token;
     }
@@ -36,13 +37,14 @@ record GitUser(String token, Optional<ForgeDirectory.Profile> account, Map<Strin
         ForgeDirectory forge = site.directory(token);
         Optional<ForgeDirectory.Profile> account = forge.self();
         if (writes && account.isEmpty()) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "the token cannot read its own account on this " + site.type() + "; it needs " + site.scopes());
         }
         String who = account.map(ForgeDirectory.Profile::login).orElse("the token");
         ForgeDirectory.Project project = project(site, forge, who, site.accessCauses());
         if (writes && project.readOnly()) {
-            throw InitContext.wrong(who + " cannot push to " + site.url().page() + "; give that account write access");
+            throw UserError.badInputLine(
+                    who + " cannot push to " + site.url().page() + "; give that account write access");
         }
         return new GitUser(token, account, Map.of(), project.defaultBranch());
     }
@@ -66,7 +68,7 @@ record GitUser(String token, Optional<ForgeDirectory.Profile> account, Map<Strin
 
     private static ForgeDirectory.Project project(ForgeSite site, ForgeDirectory forge, String who, String causes) {
         return forge.project()
-                .orElseThrow(() -> InitContext.wrong(
+                .orElseThrow(() -> UserError.badInputLine(
                         site.url().page() + " does not exist, or " + who + " has no access to it. " + causes));
     }
 

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.ports.Stalled;
 import java.nio.file.Path;
@@ -24,13 +25,13 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
 
     static GitUsers of(InitContext context, ForgeSite site) {
         InitOptions options = context.options();
-        Optional<Given> shared = given(context, options.tokenFile, "HOLDPOINT_TOKEN");
-        Optional<Given> operators = given(context, options.operatorTokenFile, "HOLDPOINT_OPERATOR_TOKEN")
+        Optional<Given> shared = given(context, options.tokens.tokenFile, "HOLDPOINT_TOKEN");
+        Optional<Given> operators = given(context, options.tokens.operatorTokenFile, "HOLDPOINT_OPERATOR_TOKEN")
                 .or(() -> shared);
-        Optional<Given> attestors = given(context, options.attestorTokenFile, "HOLDPOINT_ATTESTOR_TOKEN")
+        Optional<Given> attestors = given(context, options.tokens.attestorTokenFile, "HOLDPOINT_ATTESTOR_TOKEN")
                 .or(() -> shared);
-        Optional<Given> readers = given(context, options.readerTokenFile, "HOLDPOINT_READER_TOKEN");
-        GitUser operator = app(context, site, "--operator-app", options.operatorApp)
+        Optional<Given> readers = given(context, options.tokens.readerTokenFile, "HOLDPOINT_READER_TOKEN");
+        GitUser operator = app(context, site, "--operator-app", options.tokens.operatorApp)
                 .or(() -> operators.map(token -> checked(site, token, true)))
                 .orElseGet(() -> {
                     demandPerson(context, site, "operator");
@@ -42,7 +43,7 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
                     return context.secret(
                             "Operator's token", Optional.empty(), token -> GitUser.ofToken(site, token, true));
                 });
-        GitUser attestor = app(context, site, "--attestor-app", options.attestorApp)
+        GitUser attestor = app(context, site, "--attestor-app", options.tokens.attestorApp)
                 .or(() -> attestors.map(token -> checked(site, token, true)))
                 .orElseGet(() -> askedAttestor(context, site, operator));
         Set<String> writing = new HashSet<>(List.of(operator.token(), attestor.token()));
@@ -52,7 +53,7 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
                         return operator;
                     }
                     if (!context.asks()) {
-                        throw InitContext.wrong(
+                        throw UserError.badInputLine(
                                 "apply runs need a second, read-only token; pass --reader-token-file or set $HOLDPOINT_READER_TOKEN. It needs "
                                         + site.readScope() + ", and may belong to the same bot account.");
                     }
@@ -66,7 +67,7 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
 
     private static GitUser distinct(GitUser reader, Set<String> writing, ForgeSite site) {
         if (writing.contains(reader.token())) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "apply runs must not get a token that can push; create a second token with " + site.readScope());
         }
         return reader;
@@ -75,18 +76,18 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
     /** The token with which to clone, without asking anybody. */
     static Optional<String> readToken(InitContext context) {
         InitOptions options = context.options();
-        return given(context, options.readerTokenFile, "HOLDPOINT_READER_TOKEN")
-                .or(() -> given(context, options.tokenFile, "HOLDPOINT_TOKEN"))
+        return given(context, options.tokens.readerTokenFile, "HOLDPOINT_READER_TOKEN")
+                .or(() -> given(context, options.tokens.tokenFile, "HOLDPOINT_TOKEN"))
                 .map(token -> token.text().get().strip());
     }
 
     /** The token with which a later run looks up accounts. */
     static String lookupToken(InitContext context) {
-        return given(context, context.options().tokenFile, "HOLDPOINT_TOKEN")
+        return given(context, context.options().tokens.tokenFile, "HOLDPOINT_TOKEN")
                 .map(token -> GitUser.token(token.text().get()))
                 .orElseGet(() -> {
                     if (!context.asks()) {
-                        throw InitContext.wrong(
+                        throw UserError.badInput(
                                 "adding an account needs a token that can read the repository and look up users; pass --token-file or set $HOLDPOINT_TOKEN. It is not stored");
                     }
                     return context.secret(
@@ -110,7 +111,7 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
         try {
             return GitUser.ofToken(site, text, writes);
         } catch (UserError | Stalled e) {
-            throw InitContext.wrong("the token from " + token.source() + ": " + e.getMessage());
+            throw UserError.badInputLine("the token from " + token.source() + ": " + e.getMessage());
         }
     }
 
@@ -120,13 +121,13 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
         }
         String[] parts = value.split("=", 2);
         if (site.type() != ForgeType.GitHub || parts.length != 2) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     flag + " is for GitHub, and takes the App ID and the file of its private key, as in 12345=app.pem");
         }
         try {
-            return Optional.of(GitUser.ofApp(site, parts[0], context.files().text(context.path(parts[1]))));
+            return Optional.of(GitUser.ofApp(site, parts[0], SettingsReader.text(context.path(parts[1]))));
         } catch (Stalled e) {
-            throw InitContext.wrong(flag + ": " + e.getMessage().replace(" into the role's Git Secret", " here"));
+            throw UserError.badInputLine(flag + ": " + e.getMessage().replace(" into the role's Git Secret", " here"));
         }
     }
 
@@ -140,7 +141,7 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
 
     private static void demandPerson(InitContext context, ForgeSite site, String role) {
         if (!context.asks()) {
-            throw InitContext.wrong("the " + role + " has no forge token; pass --" + role
+            throw UserError.badInputLine("the " + role + " has no forge token; pass --" + role
                     + "-token-file, or one token for both the operator and the attestor with --token-file or $HOLDPOINT_TOKEN."
                     + (role.equals("operator") ? " Use a bot account that can push, with " + site.scopes() + "." : "")
                     + (site.type() == ForgeType.GitHub ? " " + APPS : ""));

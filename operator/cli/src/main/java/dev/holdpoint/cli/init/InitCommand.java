@@ -1,48 +1,40 @@
 package dev.holdpoint.cli.init;
 
-import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.adopt.AdoptReport;
 import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.install.Home;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.MissingSignatures;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.cli.settings.SettingsSigner;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.settings.CanonicalSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code init DIR}: writes the folder that {@code install} reads, or adds new stacks to it. */
 @Command(
-        mixinStandardHelpOptions = true,
         sortOptions = false,
         abbreviateSynopsis = true,
         description = {
             "Writes one folder with the chart values and signed settings for a repository: roster, policies, a stack for each root module, and guards for its data. Changes nothing in the cluster or on the forge.",
             "Asks for whatever the flags leave open. Run it again to add the stacks of new root modules, or authors and bots. Of the existing files, it edits only the roster."
         })
-public final class InitCommand implements Callable<Integer> {
+public final class InitCommand extends CliCommand {
     /** The flags that only a first run uses. */
     private static final Set<String> FIRST_ONLY = Set.of(
             "--branch",
@@ -65,58 +57,40 @@ public final class InitCommand implements Callable<Integer> {
             "--values",
             "--set");
 
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(paramLabel = "DIR", description = "the folder to write, which belongs in Git")
     private Path root;
 
     @Mixin
     private InitOptions options;
 
-    private final Map<String, String> environment;
-    private final Optional<Prompter> prompter;
+    public InitCommand() {}
 
-    public InitCommand() {
-        this(System.getenv(), Prompter.ofConsole());
-    }
-
-    /** @param prompter empty if nobody can be asked */
-    public InitCommand(Map<String, String> environment, Optional<Prompter> prompter) {
-        this.environment = environment;
-        this.prompter = prompter;
+    public InitCommand(UserSession user) {
+        super(user);
     }
 
     @Override
-    public Integer call() {
-        InitContext context = new InitContext(
-                options,
-                environment,
-                new SettingsInput(spec),
-                spec.commandLine().getOut(),
-                prompter);
-        return UserError.reported(spec, () -> {
-            try {
-                ProxyProperties.of(environment).forEach(System.getProperties()::putIfAbsent);
-                options.cloud.check();
-                InstallFolder folder = new InstallFolder(root);
-                ProposedCommit.check(options, folder, isWritten(folder));
-                if (isWritten(folder)) {
-                    addStacks(context, folder);
-                } else {
-                    create(context, folder);
-                }
-                return Exit.DONE;
-            } catch (CommandLine.ParameterException | Stalled e) {
-                // The person at this command can correct all of these, and the usage text would bury the message.
-                throw InitContext.wrong(e.getMessage());
+    protected int run() {
+        InitContext context = InitContext.of(options, terminal);
+        try {
+            options.cloud.check();
+            InstallFolder folder = new InstallFolder(root);
+            ProposedCommit.check(options, folder, isWritten(folder));
+            if (isWritten(folder)) {
+                addStacks(context, folder);
+            } else {
+                create(context, folder);
             }
-        });
+            return Exit.DONE;
+        } catch (Stalled e) {
+            // The person at this command can correct this, so no administrator is needed.
+            throw UserError.badInputLine(e.getMessage());
+        }
     }
 
     private static boolean isWritten(InstallFolder folder) {
         if (Files.exists(folder.root()) && !Files.isDirectory(folder.root())) {
-            throw InitContext.wrong(folder.root() + " is a file; name a folder");
+            throw UserError.badInputLine(folder.root() + " is a file; name a folder");
         }
         if (Stream.of(folder.values(), folder.roster(), folder.repository()).allMatch(Files::exists)) {
             return true;
@@ -142,7 +116,7 @@ public final class InitCommand implements Callable<Integer> {
 
     private void addStacks(InitContext context, InstallFolder folder) {
         context.say(folder.root() + " is set up already. Its keys and stacks stay as they are.");
-        List<String> unused = spec.commandLine().getParseResult().matchedOptions().stream()
+        List<String> unused = parsed().matchedOptions().stream()
                 .map(option -> option.longestName())
                 .filter(FIRST_ONLY::contains)
                 .distinct()
@@ -154,7 +128,7 @@ public final class InitCommand implements Callable<Integer> {
                             ? " To add an agent, run `holdpoint roster add` with its owner's login and --agent."
                             : ""));
         }
-        LaterRun run = new LaterRun(context, folder, roster(context, folder));
+        LaterRun run = new LaterRun(context, folder, SettingsReader.read(folder.roster()));
         Optional<UserKey> key = run.key();
         NewFiles.demandAbsent(run.stacks().files(folder).keySet(), "rename or remove that file");
         run.summarize();
@@ -180,19 +154,18 @@ public final class InitCommand implements Callable<Integer> {
     /** Signs only what this run wrote and showed. Other files may have been edited by anyone. */
     private void sign(InitContext context, InstallFolder folder, List<Path> written, UserKey key) {
         try {
-            int count = new SettingsSigner(context.files(), key.file())
+            int count = new SettingsSigner(key.file())
                     .sign(written, signer -> {
                         if (!signer.equals(key.key())) {
-                            throw new CommandLine.ParameterException(
-                                    spec.commandLine(),
+                            throw UserError.badInput(
                                     key.file() + " does not match its .pub file, so the roster lists another key");
                         }
                     })
                     .size();
             context.say("Signed " + count + (count == 1 ? " setting" : " settings") + " with " + key.file() + ".");
-        } catch (CommandLine.ParameterException e) {
-            throw InitContext.wrong(e.getMessage() + ". The files are written; sign them with: " + signCommand(folder)
-                    + " --key " + ShellWord.of(key.file()));
+        } catch (UserError e) {
+            throw UserError.badInputLine(e.getMessage() + ". The files are written; sign them with: "
+                    + signCommand(folder) + " --key " + ShellWord.of(key.file()));
         }
     }
 
@@ -208,7 +181,7 @@ public final class InitCommand implements Callable<Integer> {
             List<String> forRoster,
             List<String> afterInstall) {
         List<String> missing = new ArrayList<>(forRoster);
-        missing.addAll(MissingSignatures.of(context.settings(folder), roster(context, folder)));
+        missing.addAll(MissingSignatures.of(context.settings(folder), SettingsReader.read(folder.roster())));
         List<String> steps = new ArrayList<>(stacks.cloud().roles().steps());
         stacks.ci().step().ifPresent(steps::add);
         stacks.stacks().stream()
@@ -247,18 +220,5 @@ public final class InitCommand implements Callable<Integer> {
         for (int i = 0; i < steps.size(); i++) {
             context.say("  " + (i + 1) + ". " + steps.get(i));
         }
-    }
-
-    private static Roster roster(InitContext context, InstallFolder folder) {
-        ApproverRoster object = context.files().objects(folder.roster()).stream()
-                .filter(ApproverRoster.class::isInstance)
-                .map(ApproverRoster.class::cast)
-                .findFirst()
-                .orElseThrow(() -> InitContext.wrong(folder.roster() + " has no ApproverRoster; restore it from Git"));
-        return switch (new CanonicalSettings().roster(object)) {
-            case Parsed.Ok<Roster>(var roster) -> roster;
-            case Parsed.Bad<Roster>(var reason) ->
-                throw InitContext.wrong(folder.roster() + " has no valid roster: " + reason);
-        };
     }
 }

@@ -1,17 +1,15 @@
 package dev.holdpoint.cli.init;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.adopt.AdoptText;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.settings.SettingsFolder;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -23,54 +21,35 @@ import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import picocli.CommandLine;
 
 /**
  * The inputs of one run: flags, environment, files and answers.
  *
- * @param prompter empty without a terminal
  * @param tokenFiles the text of those that were read
  */
-record InitContext(
-        InitOptions options,
-        Map<String, String> environment,
-        SettingsInput files,
-        PrintWriter out,
-        Optional<Prompter> prompter,
-        Map<Path, String> tokenFiles) {
+record InitContext(InitOptions options, UserTerminal terminal, Map<Path, String> tokenFiles) {
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]+-----END CERTIFICATE-----");
     private static final Pattern LINE = Pattern.compile("\\S.{0,110}(?=\\s|$)|\\S+");
     private static final int MAX_BUNDLE = 65_536;
 
-    InitContext(
-            InitOptions options,
-            Map<String, String> environment,
-            SettingsInput files,
-            PrintWriter out,
-            Optional<Prompter> prompter) {
-        this(options, environment, files, out, prompter, new HashMap<>());
+    InitContext(InitOptions options, UserTerminal terminal) {
+        this(options, terminal, new HashMap<>());
     }
 
     /** For a command that reuses a part of {@code init}. */
-    static InitContext of(InitOptions options, Dialog dialog) {
-        ProxyProperties.of(dialog.user().environment()).forEach(System.getProperties()::putIfAbsent);
-        return new InitContext(
-                options,
-                dialog.user().environment(),
-                dialog.input(),
-                dialog.spec().commandLine().getOut(),
-                Prompter.ofConsole());
+    static InitContext of(InitOptions options, UserTerminal terminal) {
+        ProxyProperties.of(terminal.user().environment()).forEach(System.getProperties()::putIfAbsent);
+        return new InitContext(options, terminal);
     }
 
-    static UserError wrong(String message) {
-        return new UserError(Exit.BAD_INPUT, AdoptText.printable(message));
+    Map<String, String> environment() {
+        return terminal.user().environment();
     }
 
     /** Prints one line. It may contain names from the forge or the repository. */
     void say(String line) {
-        out.println(AdoptText.printable(line).stripTrailing());
-        out.flush();
+        terminal.say(line.stripTrailing());
     }
 
     /** Prints a warning as a paragraph. */
@@ -88,7 +67,7 @@ record InitContext(
     }
 
     boolean asks() {
-        return prompter.isPresent() && !options.yes;
+        return terminal.isInteractive() && !options.yes;
     }
 
     /**
@@ -102,18 +81,18 @@ record InitContext(
             return parse.apply(given);
         }
         if (!asks()) {
-            return parse.apply(usual.orElseThrow(() -> wrong(missing)));
+            return parse.apply(usual.orElseThrow(() -> UserError.badInputLine(missing)));
         }
         String prompt =
-                AdoptText.printable(question + usual.map(it -> " [" + it + "]").orElse("") + ": ");
-        return repeated(() -> prompter.orElseThrow().line(prompt), usual, parse);
+                Sentences.visible(question + usual.map(it -> " [" + it + "]").orElse("") + ": ");
+        return repeated(() -> terminal.prompt(prompt), usual, parse);
     }
 
     /** The person's answer, or without a person the usual one. */
     boolean yesOrNo(String question, boolean usual) {
         return value(null, question + " (yes or no)", Optional.of(usual ? "yes" : "no"), "", answer -> {
             if (!answer.matches("(?i)y(es)?|no?")) {
-                throw wrong("type yes or no");
+                throw UserError.badInput("type yes or no");
             }
             return answer.matches("(?i)y(es)?");
         });
@@ -121,21 +100,18 @@ record InitContext(
 
     /** Asks without showing the answer. */
     <T> T secret(String question, Optional<String> usual, Function<String, T> parse) {
-        return repeated(() -> prompter.orElseThrow().secret(question + ": "), usual, parse);
+        return repeated(() -> terminal.secret(question + ": "), usual, parse);
     }
 
-    private <T> T repeated(Supplier<String> ask, Optional<String> usual, Function<String, T> parse) {
+    private <T> T repeated(Supplier<Optional<String>> ask, Optional<String> usual, Function<String, T> parse) {
         while (true) {
-            String typed = ask.get();
-            if (typed == null) {
-                throw wrong("the input ended; nothing was written");
-            }
+            String typed = ask.get().orElseThrow(() -> UserError.badInput("the input ended; nothing was written"));
             Optional<String> answer = typed.isBlank() ? usual : Optional.of(typed.strip());
             try {
                 if (answer.isPresent()) {
                     return parse.apply(answer.get());
                 }
-            } catch (UserError | Stalled | Unavailable | CommandLine.ParameterException e) {
+            } catch (UserError | Stalled | Unavailable e) {
                 say("  " + e.getMessage());
             }
         }
@@ -146,18 +122,18 @@ record InitContext(
         if (options.yes) {
             return;
         }
-        String answer = prompter.orElseThrow(
-                        () -> wrong("nothing was written; check the summary, then run the command again with --yes"))
-                .line(question + " [y/N]: ");
-        if (answer == null || !answer.strip().matches("(?i)y(es)?")) {
-            throw wrong("cancelled; nothing was written");
+        if (!terminal.isInteractive()) {
+            throw UserError.badInput("nothing was written; check the summary, then run the command again with --yes");
+        }
+        if (!terminal.prompt(question + " [y/N]: ").orElse("").strip().matches("(?i)y(es)?")) {
+            throw UserError.badInput("cancelled; nothing was written");
         }
     }
 
     /** A path that no shell has expanded, because it was typed at a prompt or follows an equals sign. */
     Path path(String text) {
         return text.startsWith("~/")
-                ? Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), text.substring(2))
+                ? Path.of(environment().getOrDefault("HOME", System.getProperty("user.home")), text.substring(2))
                 : Path.of(text);
     }
 
@@ -166,34 +142,37 @@ record InitContext(
         return tokenFiles.computeIfAbsent(file, any -> {
             if (!Files.exists(file)) {
                 // The name is not repeated: it may be the token itself.
-                throw wrong("a token file does not exist; these flags take the name of a file, not the token");
+                throw UserError.badInput(
+                        "a token file does not exist; these flags take the name of a file, not the token");
             }
-            return files.text(file);
+            return SettingsReader.text(file);
         });
     }
 
     /** Only the certificates of a PEM file, because it may also contain a private key. */
     String certificates(Path file) {
         String pem = CERTIFICATE
-                .matcher(files.text(file))
+                .matcher(SettingsReader.text(file))
                 .results()
                 .map(block -> block.group().replaceAll("\\s*[\r\n]\\s*", "\n") + "\n")
                 .collect(Collectors.joining());
         if (pem.length() > MAX_BUNDLE) {
-            throw wrong(file + " has more than " + MAX_BUNDLE + " bytes of certificates; give only your own CA");
+            throw UserError.badInputLine(
+                    file + " has more than " + MAX_BUNDLE + " bytes of certificates; give only your own CA");
         }
         try {
             Trust.context(pem);
         } catch (Stalled e) {
-            throw wrong(file + " has no readable certificate; give it in PEM format (-----BEGIN CERTIFICATE-----)");
+            throw UserError.badInputLine(
+                    file + " has no readable certificate; give it in PEM format (-----BEGIN CERTIFICATE-----)");
         }
         return pem;
     }
 
     /** All settings of a folder. */
     List<HasMetadata> settings(InstallFolder folder) {
-        return SettingsFolder.files(files, folder.settings()).stream()
-                .flatMap(file -> files.objects(file).stream())
+        return SettingsFolder.files(folder.settings()).stream()
+                .flatMap(file -> SettingsReader.objects(file).stream())
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.EksSession;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ record InstallerNames(List<EksSession> sessions) {
         List<EksSession> expiring =
                 sessions(installers.stream()).filter(EksSession::isGenerated).toList();
         if (!expiring.isEmpty() && expiring.size() == installers.size()) {
-            throw InitContext.wrong("the installer's user name ends in the generated session name "
+            throw UserError.badInputLine("the installer's user name ends in the generated session name "
                     + expiring.getFirst().session()
                     + ", so the next AWS login could no longer change Holdpoint. Set role_session_name in your AWS profile, or"
                     + " give the role a fixed user name (" + DOCS + "): "

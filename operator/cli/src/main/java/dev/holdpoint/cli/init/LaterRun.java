@@ -9,8 +9,10 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.cli.settings.SettingsSigner;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Roster;
@@ -47,7 +49,7 @@ final class LaterRun {
         key = signingKey();
         ChangeRepository repository = repository();
         if (!isTrusted(repository)) {
-            throw InitContext.wrong(folder.repository()
+            throw UserError.badInputLine(folder.repository()
                     + " has no valid signature by your key; if you agree with that file, sign it: holdpoint settings sign -f "
                     + ShellWord.of(folder.repository()) + " --key "
                     + ShellWord.of(key.orElseThrow().file()));
@@ -100,17 +102,17 @@ final class LaterRun {
     }
 
     private ChangeRepository repository() {
-        ChangeRepository repository = context.files().objects(folder.repository()).stream()
+        ChangeRepository repository = SettingsReader.objects(folder.repository()).stream()
                 .filter(ChangeRepository.class::isInstance)
                 .map(ChangeRepository.class::cast)
                 .findFirst()
                 .filter(it -> it.getSpec().baseBranch != null
                         && String.valueOf(it.getSpec().url).matches("(https|ssh)://.+"))
-                .orElseThrow(() -> InitContext.wrong(folder.repository()
+                .orElseThrow(() -> UserError.badInputLine(folder.repository()
                         + " has no ChangeRepository with a url and a baseBranch; restore it from Git"));
         String given = context.options().repo;
         if (given != null && !RepositoryUrl.parse(given).git().equals(repository.getSpec().url)) {
-            throw InitContext.wrong(folder.root() + " is for " + repository.getSpec().url
+            throw UserError.badInputLine(folder.root() + " is for " + repository.getSpec().url
                     + "; use another folder, or see \"Add a repository\" in docs/install/forges.md");
         }
         return repository;
@@ -174,7 +176,7 @@ final class LaterRun {
                                 .anyMatch(held -> held.key().equals(own.key())))
                         .findFirst();
         if (given != null && found.isEmpty()) {
-            throw InitContext.wrong(given + " is not the key of a settings signer in " + folder.roster());
+            throw UserError.badInputLine(given + " is not the key of a settings signer in " + folder.roster());
         }
         return found;
     }
@@ -223,7 +225,7 @@ final class LaterRun {
         files.add(texts);
         if (stacks.stacks().stream()
                 .anyMatch(it -> it.localState().isPresent() || !it.localValues().isEmpty())) {
-            SecretsPlace secrets = SecretsPlace.of(context, folder, folder.rosterPin(context.files()));
+            SecretsPlace secrets = SecretsPlace.of(context, folder, folder.rosterPin());
             files.addSecret(secrets.ignoreFile());
             files.addSecret(LocalFiles.files(stacks.stacks(), secrets.folder()));
         }

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.RepositorySpec;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.Adoption.DraftedStack;
 import dev.holdpoint.cli.adopt.CheckoutStatus;
 import dev.holdpoint.cli.adopt.LocalValues;
@@ -40,7 +41,7 @@ final class LocalFiles {
                 ? CheckoutStatus.workingCopy(Path.of(".")).filter(it -> isCloneOf(it.root(), repository))
                 : CheckoutStatus.workingCopy(given).filter(any -> Files.exists(given.resolve(".git")));
         if (copy.isEmpty() && Boolean.TRUE.equals(options.use)) {
-            throw InitContext.wrong("--local-values reads the current checkout, and this folder is in no clone of "
+            throw UserError.badInputLine("--local-values reads the current checkout, and this folder is in no clone of "
                     + repository.url + "; run init there, or pass --checkout");
         }
     }
@@ -94,7 +95,7 @@ final class LocalFiles {
                 "",
                 answer -> {
                     if (!answer.matches("(?i)y(es)?|no?")) {
-                        throw InitContext.wrong("type yes or no");
+                        throw UserError.badInput("type yes or no");
                     }
                     return answer.matches("(?i)y.*");
                 });
@@ -110,7 +111,7 @@ final class LocalFiles {
                 .filter(name -> !stacks.isEmpty() && !taken.contains(name))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw InitContext.wrong("no new stack gets the variable " + name + " from a local file; "
+                    throw UserError.badInputLine("no new stack gets the variable " + name + " from a local file; "
                             + (taken.isEmpty()
                                     ? "pass --local-values too, or leave the flag out"
                                     : "they get " + String.join(", ", taken)));

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.FileAccess;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -35,7 +36,7 @@ final class NewFiles {
                 .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
                 .findFirst()
                 .ifPresent(file -> {
-                    throw InitContext.wrong(file + " exists, and init overwrites nothing; " + remedy);
+                    throw UserError.badInputLine(file + " exists, and init overwrites nothing; " + remedy);
                 });
     }
 
@@ -53,7 +54,7 @@ final class NewFiles {
             } catch (IOException e) {
                 List<Path> left =
                         created.stream().filter(one -> !one.toFile().delete()).toList();
-                throw InitContext.wrong("cannot write " + file + ": " + cause(e)
+                throw UserError.badInputLine("cannot write " + file + ": " + cause(e)
                         + (left.isEmpty() ? "; nothing was written" : "; delete " + left + " before you try again"));
             }
         }

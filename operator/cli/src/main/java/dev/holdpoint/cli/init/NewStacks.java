@@ -9,11 +9,11 @@ import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptOptions;
 import dev.holdpoint.cli.adopt.AdoptReport;
 import dev.holdpoint.cli.adopt.AdoptText;
 import dev.holdpoint.cli.adopt.Adoption;
-import dev.holdpoint.cli.adopt.AdoptionException;
 import dev.holdpoint.cli.adopt.CheckoutStatus;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
 import dev.holdpoint.cli.adopt.SettingsYaml;
@@ -84,7 +84,7 @@ record NewStacks(
             List<InfrastructureStack> existing) {
         Path given = context.options().checkout;
         if (given != null && !Files.isDirectory(given)) {
-            throw InitContext.wrong("--checkout " + given + " is not a folder; give the root of a checkout");
+            throw UserError.badInputLine("--checkout " + given + " is not a folder; give the root of a checkout");
         }
         context.say("Reading " + (given == null ? repository.baseBranch + " of " + repository.url : given) + " ...");
         try (TemporaryFolder temporary = TemporaryFolder.create()) {
@@ -109,10 +109,8 @@ record NewStacks(
                     new CiReport(proposed.isPresent() ? List.of() : CiFiles.check(index), template.observe()));
             local.checkFlags(found.stacks);
             return found;
-        } catch (AdoptionException e) {
-            throw InitContext.wrong(e.getMessage());
         } catch (IOException e) {
-            throw InitContext.wrong("cannot read the checkout: " + e.getMessage());
+            throw UserError.badInputLine("cannot read the checkout: " + e.getMessage());
         }
     }
 
@@ -247,7 +245,7 @@ record NewStacks(
 
     void print(InitContext context) {
         context.say("");
-        AdoptText.printStacks(report, context.out());
+        AdoptText.printStacks(report, context.terminal().out());
         if (stacks.size() < report.stacks().size()) {
             context.say("  Unsupported stacks get no file. Correct the repository, then run init again.");
         }

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.install.InstallFolder;
 import java.nio.file.Path;
@@ -22,15 +23,15 @@ record ProposedCommit(Set<String> folders) {
             return;
         }
         if (!options.commit.matches("[0-9a-f]{40}")) {
-            throw InitContext.wrong(
+            throw UserError.badInput(
                     "--commit takes all 40 digits of a commit; copy the command from Holdpoint's comment");
         }
         if (options.checkout != null) {
-            throw InitContext.wrong(
+            throw UserError.badInput(
                     "--commit reads from the forge, so leave out --checkout; set HOLDPOINT_READER_TOKEN if Git has no HTTPS login");
         }
         if (!isWritten) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "--commit adds stacks to the folder that init wrote, which has values.yaml and settings. "
                             + folder.root().toAbsolutePath().normalize()
                             + " is not that folder; change to it and run this again");

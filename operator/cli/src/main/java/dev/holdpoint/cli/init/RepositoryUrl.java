@@ -36,12 +36,12 @@ record RepositoryUrl(String page) {
                 .replaceFirst("^(https://github\\.com/[^/]+/[^/]+)/.*", "$1");
         // The messages do not repeat the URL, which may contain a token.
         if (text.contains("@")) {
-            throw InitContext.wrong(
+            throw UserError.badInput(
                     "the repository's URL contains a user or a password; remove everything between https:// and @");
         }
         Matcher https = HTTPS.matcher(text);
         if (!https.matches() || !isUri(text)) {
-            throw InitContext.wrong("the repository's URL is not of the form https://HOST/OWNER/NAME"
+            throw UserError.badInputLine("the repository's URL is not of the form https://HOST/OWNER/NAME"
                     + (text.startsWith("http://") ? "; Holdpoint needs HTTPS" : ""));
         }
         return new RepositoryUrl(

@@ -1,12 +1,11 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.host.ProgramCall;
 import dev.holdpoint.cli.install.PrivateFolder;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.encryption.PrivateKeys;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -35,20 +35,15 @@ final class RoleKeys {
     static String signingKey(String role) {
         try (TemporaryFolder folder = TemporaryFolder.create()) {
             Path file = folder.path().resolve(role);
-            Process process = new ProcessBuilder(
-                            "ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", role, "-f", file.toString())
-                    .inheritIO()
-                    .start();
-            if (process.waitFor() != 0) {
+            List<String> words =
+                    List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", role, "-f", file.toString());
+            if (new ProgramCall(words).runAttached() != 0) {
                 throw new Stalled("ssh-keygen could not create a key; nothing was written");
             }
             return Files.readString(file);
         } catch (IOException e) {
             throw new Stalled(
                     "ssh-keygen cannot be started; install OpenSSH, or put it on the PATH: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unavailable("interrupted while ssh-keygen ran", e);
         }
     }
 
@@ -79,11 +74,10 @@ final class RoleKeys {
     }
 
     private static String publicLine(String key) {
-        return switch (SshPrivateKey.parse(key)) {
-            case Parsed.Ok<SshPrivateKey>(var read) -> read.key().line();
-            case Parsed.Bad<SshPrivateKey>(var reason) ->
-                throw new Stalled("the key that ssh-keygen created cannot be used: " + reason);
-        };
+        return SshPrivateKey.parse(key)
+                .orThrow(reason -> new Stalled("the key that ssh-keygen created cannot be used: " + reason))
+                .key()
+                .line();
     }
 
     /** The contents of the private folder. */

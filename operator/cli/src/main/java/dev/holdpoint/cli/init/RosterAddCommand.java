@@ -7,9 +7,9 @@ import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.RosterProfile;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.cli.PullRequestName;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.clone.ChangeResolver;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.DraftCommand;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.route.PullRequestRoute;
@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
 /** {@code roster add}: drafts that edit of the settings. */
 @Command(
         name = "add",
-        mixinStandardHelpOptions = true,
         abbreviateSynopsis = true,
         description = {
             "Opens a pull request that adds an approver, with the account and the SSH keys that the forge lists. For a person on the roster, it adds their new keys, or with --agent only an agent.",
@@ -67,25 +66,26 @@ public final class RosterAddCommand extends DraftCommand {
                     "a forge token that can look up users (default: $HOLDPOINT_TOKEN, or your Git login for the repository)")
     private Path tokenFile;
 
-    public RosterAddCommand() {
-        this(UserSession.ofProcess());
-    }
+    public RosterAddCommand() {}
 
     public RosterAddCommand(UserSession user) {
         super(user);
     }
 
     @Override
-    protected String draft(PullRequestRoute route, Dialog dialog) {
+    protected String draft(PullRequestRoute route) {
         ApproverRoster roster = nextRoster(route);
         RosterSpec spec = roster.getSpec();
-        String now =
-                dialog.user().clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
+        String now = terminal.user()
+                .clock()
+                .instant()
+                .truncatedTo(ChronoUnit.SECONDS)
+                .toString();
         boolean withAgent = agent || agentName != null;
         PersonSpec person = spec.people.stream()
                 .filter(it -> (publicKey != null || withAgent) && it.name.equalsIgnoreCase(login))
                 .findFirst()
-                .orElseGet(() -> lookUp(spec, route.ledger(), dialog, now));
+                .orElseGet(() -> lookUp(spec, route.ledger(), now));
         if (publicKey != null) {
             StarterFiles.addKey(person, Team.read(publicKey).key(), now);
         }
@@ -93,7 +93,7 @@ public final class RosterAddCommand extends DraftCommand {
             person.stacks = List.of();
         }
         if (signer && person.keys == null) {
-            throw Dialog.wrong(person.name
+            throw UserError.badInputLine(person.name
                     + " needs an SSH key to sign settings; have them add one on the forge, or pass --public-key");
         }
         if (signer && !spec.settingsSigners.contains(person.name)) {
@@ -101,14 +101,14 @@ public final class RosterAddCommand extends DraftCommand {
         }
         if (Boolean.TRUE.equals(spec.solo) && spec.people.size() > 1) {
             if (author) {
-                throw Dialog.wrong(
+                throw UserError.badInput(
                         "someone who works alone needs a second approver before an author; leave out --author");
             }
-            dialog.say("You no longer work alone: nobody can then approve their own or their agent's changes.");
+            terminal.say("You no longer work alone: nobody can then approve their own or their agent's changes.");
             spec.solo = null;
             spec.profile = signer ? RosterProfile.Standard : spec.profile;
         }
-        String addition = withAgent ? ", with the agent " + addAgent(spec, person, dialog) : "";
+        String addition = withAgent ? ", with the agent " + addAgent(spec, person) : "";
         route.editor(roster);
         return route.current().roster().person(person.name).isPresent()
                 ? "Update " + person.name + " on the roster" + addition
@@ -116,10 +116,10 @@ public final class RosterAddCommand extends DraftCommand {
     }
 
     /** Returns the agent's name. */
-    private String addAgent(RosterSpec roster, PersonSpec owner, Dialog dialog) {
+    private String addAgent(RosterSpec roster, PersonSpec owner) {
         String name = Objects.requireNonNullElse(agentName, AgentNames.ownedBy(owner.name));
         if (!AgentNames.isValid(name)) {
-            throw Dialog.wrong("--agent-name " + name
+            throw UserError.badInputLine("--agent-name " + name
                     + ": use up to 63 lower-case letters, digits and hyphens, other than default");
         }
         AgentSpec added = StarterFiles.agent(name, owner.name);
@@ -130,25 +130,25 @@ public final class RosterAddCommand extends DraftCommand {
         if (listed.isEmpty()) {
             roster.agents.add(added);
         } else if (!listed.get().owners.contains(owner.name)) {
-            throw Dialog.wrong("the agent " + name + " belongs to " + String.join(", ", listed.get().owners)
+            throw UserError.badInputLine("the agent " + name + " belongs to " + String.join(", ", listed.get().owners)
                     + "; choose another name with --agent-name");
         }
-        dialog.say("Once this is in force, an installer gives the agent access: holdpoint agent kubeconfig " + name
+        terminal.say("Once this is in force, an installer gives the agent access: holdpoint agent kubeconfig " + name
                 + " --out " + name + ".kubeconfig");
         return name;
     }
 
     /** Finds or adds the person who has this account. A login alone could have been taken over. */
-    private PersonSpec lookUp(RosterSpec roster, LedgerSettings ledger, Dialog dialog, String now) {
+    private PersonSpec lookUp(RosterSpec roster, LedgerSettings ledger, String now) {
         RepositorySpec repository = ledger.repository();
         if (repository.forge == null) {
-            throw Dialog.wrong("the repository has no forge on which to look up " + login + "; edit the roster in "
-                    + ledger.folder());
+            throw UserError.badInputLine("the repository has no forge on which to look up " + login
+                    + "; edit the roster in " + ledger.folder());
         }
         InitOptions options = new InitOptions();
-        options.tokenFile = tokenFile;
-        InitContext context = InitContext.of(options, dialog);
-        ForgeDirectory forge = directory(context, ledger, dialog);
+        options.tokens.tokenFile = tokenFile;
+        InitContext context = InitContext.of(options, terminal);
+        ForgeDirectory forge = directory(context, ledger);
         Approver found = Approver.find(context, forge, login);
         PersonSpec person = roster.people.stream()
                 .filter(it -> it.forgeAccounts != null
@@ -162,8 +162,8 @@ public final class RosterAddCommand extends DraftCommand {
                 });
         if (publicKey == null && !author) {
             found.listedKeys().forEach(key -> StarterFiles.addKey(person, key, now));
-            found.skipped().forEach(why -> dialog.say("Skipped a key: " + why));
-            dialog.say(
+            found.skipped().forEach(why -> terminal.say("Skipped a key: " + why));
+            terminal.say(
                     person.keys == null
                             ? person.name + " has no SSH key on the forge, and approves by review only."
                             : "Compare the fingerprints below with " + person.name
@@ -173,11 +173,11 @@ public final class RosterAddCommand extends DraftCommand {
     }
 
     /** A token goes only to the forge of this clone. */
-    private ForgeDirectory directory(InitContext context, LedgerSettings ledger, Dialog dialog) {
+    private ForgeDirectory directory(InitContext context, LedgerSettings ledger) {
         ForgeAddress address = ForgeAddress.of(ledger.inForce().repository());
-        if (!ChangeResolver.of(ledger.remote(), dialog.spec())
+        if (!ChangeResolver.of(ledger.remote(), terminal)
                 .isCloneOf(PullRequestName.normalized(address.forge() + "/" + address.path()))) {
-            throw Dialog.wrong("this clone's remote is not on " + address.forge()
+            throw UserError.badInputLine("this clone's remote is not on " + address.forge()
                     + ", so no token is sent there; use a clone of " + ledger.repository().url);
         }
         RepositorySpec repository = ledger.repository();
@@ -194,7 +194,7 @@ public final class RosterAddCommand extends DraftCommand {
             if (withGitLogin.get().mayLookUp(login)) {
                 return withGitLogin.get();
             }
-            dialog.say("Your Git login may not look up users on " + address.forge() + ". That needs a token"
+            terminal.say("Your Git login may not look up users on " + address.forge() + ". That needs a token"
                     + switch (repository.forge.type) {
                         case GitLab -> " with the scope read_user.";
                         case Gitea, Forgejo -> " with the scope read:user.";

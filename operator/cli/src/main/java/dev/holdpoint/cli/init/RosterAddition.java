@@ -5,12 +5,12 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Person;
-import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -31,31 +31,32 @@ final class RosterAddition {
     /** Looks the accounts up, and writes nothing. */
     RosterAddition(InitContext context, InstallFolder folder, RepositorySpec repository, Optional<UserKey> own) {
         this.context = context;
-        List<HasMetadata> objects = context.files().objects(folder.roster());
+        List<HasMetadata> objects = SettingsReader.objects(folder.roster());
         ApproverRoster roster = objects.stream()
                 .filter(ApproverRoster.class::isInstance)
                 .map(ApproverRoster.class::cast)
                 .findFirst()
                 .orElseThrow();
-        editor = new DocumentEditor(context.files(), folder.roster(), objects.indexOf(roster), roster);
-        key = own.orElseThrow(() -> InitContext.wrong(
+        editor = new DocumentEditor(folder.roster(), objects.indexOf(roster), roster);
+        key = own.orElseThrow(() -> UserError.badInputLine(
                 "--author and --bot edit the roster, and no key in ~/.ssh may sign it; name yours with --key, or ask "
                         + String.join(" or ", roster.getSpec().settingsSigners)));
         // The new signature would also cover anything that somebody else has put into the file.
         if (!editor.isSignedBy(key)) {
-            throw InitContext.wrong(folder.roster()
+            throw UserError.badInputLine(folder.roster()
                     + " has no valid signature by your key; if you agree with that file, sign it: holdpoint settings sign -f "
                     + ShellWord.of(folder.roster()) + " --key " + ShellWord.of(key.file()));
         }
         if (repository.forge == null) {
-            throw InitContext.wrong("--author and --bot need a forge, and " + folder.repository() + " names none");
+            throw UserError.badInputLine("--author and --bot need a forge, and " + folder.repository() + " names none");
         }
         if (context.options().repo == null) {
-            throw InitContext.wrong("--author and --bot send a token to the forge, so name the repository with --repo");
+            throw UserError.badInput(
+                    "--author and --bot send a token to the forge, so name the repository with --repo");
         }
         token = GitUsers.lookupToken(context);
         if (roster.getSpec().version == 1 && !BaseCheckout.hasLedger(repository, Optional.of("reader:" + token))) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "the first roster is pinned, so it must be installed before it gets a second version. Run `holdpoint install "
                             + ShellWord.of(folder.root()) + "`, then this command again");
         }
@@ -73,9 +74,9 @@ final class RosterAddition {
         added = Contributors.find(context, forge, roster.getSpec(), caller, List.of());
         ApproverRoster next = (ApproverRoster) editor.object();
         added.addTo(next.getSpec());
-        if (new CanonicalSettings().roster(next) instanceof Parsed.Bad<Roster>(var reason)) {
-            throw InitContext.wrong("these accounts make no valid roster: " + reason);
-        }
+        new CanonicalSettings()
+                .roster(next)
+                .orThrow(reason -> UserError.badInputLine("these accounts make no valid roster: " + reason));
     }
 
     String token() {

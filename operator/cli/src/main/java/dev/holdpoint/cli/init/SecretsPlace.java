@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.install.PrivateFolder;
 import java.io.IOException;
@@ -16,11 +17,11 @@ record SecretsPlace(PrivateFolder folder) {
         Path given = context.options().secrets;
         PrivateFolder secrets = given == null ? PrivateFolder.of(pin, context.environment()) : new PrivateFolder(given);
         if (real(secrets.root()).startsWith(real(install.root()))) {
-            throw InitContext.wrong("the private keys would be in " + secrets.root()
+            throw UserError.badInputLine("the private keys would be in " + secrets.root()
                     + ", inside the folder that goes to Git; pass --secrets with a folder outside it");
         }
         if (given != null && isInCheckout(given)) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "--secrets " + given
                             + " is inside a Git checkout, where the private keys could be committed; name a folder outside it, or leave the flag out");
         }

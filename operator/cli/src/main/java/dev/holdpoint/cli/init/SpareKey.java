@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.approval.SshPublicKey;
@@ -18,7 +19,7 @@ record SpareKey(Path file, String text, SshPublicKey key) {
     /** Makes the key, but does not write it yet. */
     static Optional<SpareKey> offer(InitContext context, Team team, InstallFolder folder) {
         if (team.caller().isEmpty() && context.options().spareKey != null) {
-            throw InitContext.wrong("--spare-key is for an approver; say which one you are with --me");
+            throw UserError.badInput("--spare-key is for an approver; say which one you are with --me");
         }
         return team.caller()
                 .flatMap(any -> context.value(
@@ -37,7 +38,7 @@ record SpareKey(Path file, String text, SshPublicKey key) {
         if (file.startsWith(folder.root().toAbsolutePath().normalize())
                 || Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
                         .anyMatch(it -> Files.exists(it.resolve(".git")))) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "the spare key " + file + " could get into Git; name a file elsewhere, such as on a USB stick");
         }
         String text = RoleKeys.signingKey("spare");

@@ -4,10 +4,10 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.DraftCommand;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.route.PullRequestRoute;
@@ -28,7 +28,6 @@ import picocli.CommandLine.Option;
 /** {@code stack add}: drafts that edit of the settings. */
 @Command(
         name = "add",
-        mixinStandardHelpOptions = true,
         abbreviateSynopsis = true,
         description = {
             "Opens a pull request with a stack for each root module that has none, and guards for its data. New stacks get the settings that the others share.",
@@ -64,16 +63,14 @@ public final class StackAddCommand extends DraftCommand {
     @Mixin
     private CloudOptions cloud = new CloudOptions();
 
-    public StackAddCommand() {
-        this(UserSession.ofProcess());
-    }
+    public StackAddCommand() {}
 
     public StackAddCommand(UserSession user) {
         super(user);
     }
 
     @Override
-    protected String draft(PullRequestRoute route, Dialog dialog) {
+    protected String draft(PullRequestRoute route) {
         InitOptions options = new InitOptions();
         options.commit = commit;
         options.engine = engine;
@@ -81,18 +78,18 @@ public final class StackAddCommand extends DraftCommand {
         options.cloud = cloud;
         options.noCluster = true;
         options.local.use = false;
-        InitContext context = InitContext.of(options, dialog);
+        InitContext context = InitContext.of(options, terminal);
         LedgerSettings ledger = route.ledger();
         InstallFolder folder = Optional.ofNullable(roles)
                 .map(InstallFolder::new)
-                .or(() -> InstallFolder.find(ledger.root(), context.files(), context.environment()))
+                .or(() -> InstallFolder.find(ledger.root(), context.environment()))
                 .orElseGet(() -> new InstallFolder(context.path("~/holdpoint-roles")));
         cloud.check();
         ProposedCommit.check(options, folder, true);
         NewStacks stacks = find(context, folder, ledger);
         stacks.print(context);
         if (stacks.stacks().isEmpty()) {
-            throw Dialog.wrong("there is no new stack to add"
+            throw UserError.badInputLine("there is no new stack to add"
                     + (commit == null ? "; for a root module in a pull request, pass --commit" : ""));
         }
         stacks.files(folder).forEach((file, text) -> {
@@ -103,7 +100,7 @@ public final class StackAddCommand extends DraftCommand {
         NewFiles files = new NewFiles();
         files.add(stacks.cloud().roles().files());
         files.write();
-        stacks.cloud().roles().steps().forEach(dialog::say);
+        stacks.cloud().roles().steps().forEach(terminal::say);
         return "Add the stack "
                 + stacks.stacks().stream().map(it -> it.stack().name()).collect(Collectors.joining(", "));
     }
@@ -112,10 +109,8 @@ public final class StackAddCommand extends DraftCommand {
     private static NewStacks find(InitContext context, InstallFolder folder, LedgerSettings ledger) {
         ChangeRepository repository = (ChangeRepository)
                 new CanonicalSettings().unsigned(ledger.inForce().repository(), 1);
-        String url = ledger.remote()
-                .git()
-                .run("remote", "get-url", ledger.remote().name())
-                .strip();
+        String url =
+                ledger.remote().git().value("remote", "get-url", ledger.remote().name());
         Matcher login = Pattern.compile("https://([^/@:]+:[^/@]+)@(.*)").matcher(url);
         repository.getSpec().url = url.replaceFirst("^https://[^/@]*@", "https://");
         List<InfrastructureStack> known = ledger.inForce().all(InfrastructureStack.class);
@@ -140,7 +135,7 @@ public final class StackAddCommand extends DraftCommand {
         try {
             return SettingsFile.read(file.getFileName().toString(), text);
         } catch (SettingsFile.Unreadable e) {
-            throw Dialog.wrong(e.getMessage());
+            throw UserError.badInputLine(e.getMessage());
         }
     }
 }

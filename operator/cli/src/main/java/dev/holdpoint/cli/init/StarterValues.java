@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.cli.EgressRule;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.Home;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.settings.YamlDocuments;
 import java.nio.file.Path;
@@ -28,9 +30,9 @@ final class StarterValues {
     /** @param home empty if the CLI was started without its launcher */
     StarterValues(InitContext context, Optional<Home> home) {
         InitOptions options = context.options();
-        options.valueFiles.forEach(file -> merge(own, mapping(context, file)));
+        options.valueFiles.forEach(file -> merge(own, mapping(file)));
         options.sets.forEach(pair -> merge(own, assignment(pair)));
-        check(home.map(it -> it.chart().resolve("values.yaml")).map(file -> mapping(context, file)));
+        check(home.map(it -> it.chart().resolve("values.yaml")).map(file -> mapping(file)));
         Optional<String> given =
                 Optional.ofNullable(own.remove("image")).map(JsonNode::asText).filter(text -> !text.isEmpty());
         image = context.value(
@@ -47,7 +49,7 @@ final class StarterValues {
 
     private static String image(String text) {
         if (!IMAGE.matcher(text).matches()) {
-            throw InitContext.wrong(
+            throw UserError.badInput(
                     "the image must be named by digest, as NAME@sha256:DIGEST; `docker buildx imagetools inspect NAME:TAG` prints it");
         }
         return text;
@@ -57,7 +59,7 @@ final class StarterValues {
         for (Map.Entry<String, JsonNode> value : own.properties()) {
             String name = value.getKey();
             if (chart.filter(known -> !known.has(name)).isPresent()) {
-                throw InitContext.wrong("the chart has no value '" + name + "'; its values are "
+                throw UserError.badInputLine("the chart has no value '" + name + "'; its values are "
                         + String.join(
                                 ", ",
                                 chart.get()
@@ -67,7 +69,7 @@ final class StarterValues {
             }
             if ((name.equals("rosterPin") || name.equals("statesKey"))
                     && !value.getValue().asText("").isEmpty()) {
-                throw InitContext.wrong("init computes the value " + name + "; leave it out");
+                throw UserError.badInputLine("init computes the value " + name + "; leave it out");
             }
         }
         own.remove(List.of("rosterPin", "statesKey"));
@@ -75,18 +77,18 @@ final class StarterValues {
         if (own.hasNonNull("runs")
                 && (!runs.isObject()
                         || (runs.hasNonNull("egress") && !runs.get("egress").isArray()))) {
-            throw InitContext.wrong(
+            throw UserError.badInput(
                     "runs must be a mapping, and runs.egress a list of NetworkPolicy rules; pass them with --values FILE");
         }
         if (own.path("keys").asText().startsWith("aws-kms")) {
-            throw InitContext.wrong(
+            throw UserError.badInput(
                     "init writes plain Secrets, which keys: aws-kms refuses; docs/security/keys.md says how to move to KMS afterwards");
         }
     }
 
-    private static ObjectNode mapping(InitContext context, Path file) {
-        return switch (YamlDocuments.read(context.files().text(file))) {
-            case Parsed.Bad<List<JsonNode>>(var reason) -> throw InitContext.wrong(file + ", " + reason);
+    private static ObjectNode mapping(Path file) {
+        return switch (YamlDocuments.read(SettingsReader.text(file))) {
+            case Parsed.Bad<List<JsonNode>>(var reason) -> throw UserError.badInputLine(file + ", " + reason);
             case Parsed.Ok<List<JsonNode>>(var documents) -> {
                 if (documents.isEmpty()) {
                     yield NODES.objectNode();
@@ -94,7 +96,7 @@ final class StarterValues {
                 if (documents.size() == 1 && documents.getFirst() instanceof ObjectNode values) {
                     yield values;
                 }
-                throw InitContext.wrong(file + " must be one YAML mapping of chart values");
+                throw UserError.badInputLine(file + " must be one YAML mapping of chart values");
             }
         };
     }
@@ -104,7 +106,7 @@ final class StarterValues {
         String[] parts = pair.split("=", 2);
         List<String> keys = List.of(parts[0].split("(?<!\\\\)\\.", -1));
         if (parts.length != 2 || keys.contains("") || parts[0].contains("[") || parts[1].matches("[^{].*,[\\w.]+=.*")) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "--set " + parts[0] + ": expected one KEY=VALUE or KEY={A,B}; use --values FILE for anything else");
         }
         JsonNode value = scalar(parts[1]);

@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.forge.ForgeDirectory;
 import java.nio.file.Path;
@@ -45,22 +45,19 @@ record Team(List<Approver> approvers, Optional<Caller> caller, Map<String, Appro
     }
 
     static UserKey read(Path file) {
-        return switch (UserKey.read(file)) {
-            case Parsed.Ok<UserKey>(var key) -> key;
-            case Parsed.Bad<UserKey>(var reason) -> throw InitContext.wrong(reason);
-        };
+        return UserKey.read(file).orThrow(reason -> UserError.badInputLine(reason));
     }
 
     private static List<Approver> found(InitContext context, ForgeDirectory forge, List<String> given) {
         List<String> logins = given.stream().filter(login -> !login.isBlank()).toList();
         if (logins.isEmpty() || logins.size() > MAX_APPROVERS) {
-            throw InitContext.wrong("name between 1 and " + MAX_APPROVERS + " approvers");
+            throw UserError.badInputLine("name between 1 and " + MAX_APPROVERS + " approvers");
         }
         Map<String, Approver> byName = new LinkedHashMap<>();
         for (String login : logins) {
             Approver approver = Approver.find(context, forge, login);
             if (byName.put(approver.name(), approver) != null) {
-                throw InitContext.wrong(
+                throw UserError.badInputLine(
                         "two approvers would be called " + approver.name() + " on the roster; name each person once");
             }
         }
@@ -81,7 +78,7 @@ record Team(List<Approver> approvers, Optional<Caller> caller, Map<String, Appro
             return Optional.of(matching.getFirst());
         }
         if (context.options().key != null && !context.asks()) {
-            throw InitContext.wrong("cannot tell whose key " + context.options().key
+            throw UserError.badInputLine("cannot tell whose key " + context.options().key
                     + " is; say which approver you are with --me LOGIN");
         }
         return context.value(
@@ -96,7 +93,7 @@ record Team(List<Approver> approvers, Optional<Caller> caller, Map<String, Appro
         return approvers.stream()
                 .filter(person -> person.is(login))
                 .findFirst()
-                .orElseThrow(() -> InitContext.wrong(login + " is not one of the approvers, who are "
+                .orElseThrow(() -> UserError.badInputLine(login + " is not one of the approvers, who are "
                         + approvers.stream()
                                 .map(person -> person.profile().login())
                                 .collect(Collectors.joining(", "))));
@@ -182,7 +179,7 @@ record Team(List<Approver> approvers, Optional<Caller> caller, Map<String, Appro
             String[] parts = given.strip().split("=", 2);
             String name = parts[0];
             if (!AgentNames.isValid(name) || agents.containsKey(name)) {
-                throw InitContext.wrong(
+                throw UserError.badInputLine(
                         "--agent " + name
                                 + ": give each agent its own name of lower-case letters, digits and hyphens, other than default");
             }

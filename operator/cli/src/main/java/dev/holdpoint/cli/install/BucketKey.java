@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
@@ -16,7 +15,6 @@ import java.util.Optional;
 
 /** The attestor's access key for the bucket of the state copies, which {@code install} takes from its environment. */
 final class BucketKey {
-
     private static final String ID = "HOLDPOINT_COPIES_ACCESS_KEY_ID";
     private static final String SECRET = "HOLDPOINT_COPIES_SECRET_ACCESS_KEY";
     private static final String NAME = "attestor-git";
@@ -43,11 +41,10 @@ final class BucketKey {
             return Optional.empty();
         }
         if (id.isEmpty() || secret.isEmpty()) {
-            throw new UserError(Exit.BAD_INPUT, "set both " + ID + " and " + SECRET + ", or neither");
+            throw UserError.badInput("set both " + ID + " and " + SECRET + ", or neither");
         }
         if (kms || urls.size() > 1) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     ID + " is for one repository with state copies, and keys without a KMS. Unset it and " + SECRET
                             + ", and add the keys to the Secret " + NAME
                             + " yourself (docs/operate/disaster-recovery.md).");
@@ -92,10 +89,8 @@ final class BucketKey {
                         .equals(url))
                 .map(it -> it.getKey().replaceFirst("url$", ""))
                 .findFirst()
-                .orElseThrow(() -> new UserError(
-                        Exit.STALLED,
-                        "the Secret " + NAME + " has no entry for " + url
-                                + "; add one (docs/install/forges.md#credentials), and run this again"));
+                .orElseThrow(() -> UserError.stalled("the Secret " + NAME + " has no entry for " + url
+                        + "; add one (docs/install/forges.md#credentials), and run this again"));
     }
 
     private static String encoded(String text) {

@@ -3,9 +3,7 @@ package dev.holdpoint.cli.install;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.admission.policy.Hardening;
 import dev.holdpoint.cli.EgressRule;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.settings.YamlDocuments;
 import java.nio.file.Path;
@@ -16,12 +14,9 @@ import java.util.Optional;
 record ChartValues(Path file, JsonNode tree) {
     /** @param text the file's content, decoded */
     static ChartValues parse(Path file, String text) {
-        List<JsonNode> documents = switch (YamlDocuments.read(text)) {
-            case Parsed.Ok<List<JsonNode>>(var read) -> read;
-            case Parsed.Bad<List<JsonNode>>(var reason) -> throw new UserError(Exit.BAD_INPUT, file + ", " + reason);
-        };
+        List<JsonNode> documents = YamlDocuments.read(text).orThrow(reason -> UserError.badInput(file + ", " + reason));
         if (documents.size() != 1 || !documents.getFirst().isObject()) {
-            throw new UserError(Exit.BAD_INPUT, file + " must be one YAML document with the chart's values");
+            throw UserError.badInput(file + " must be one YAML document with the chart's values");
         }
         ChartValues values = new ChartValues(file, documents.getFirst());
         values.require(
@@ -36,7 +31,7 @@ record ChartValues(Path file, JsonNode tree) {
 
     private void require(boolean valid, String what) {
         if (!valid) {
-            throw new UserError(Exit.BAD_INPUT, file + ": " + what);
+            throw UserError.badInput(file + ": " + what);
         }
     }
 

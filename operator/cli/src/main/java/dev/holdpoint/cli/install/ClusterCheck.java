@@ -1,21 +1,21 @@
 package dev.holdpoint.cli.install;
 
+import static dev.holdpoint.cli.ClusterObjects.variable;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.admission.policy.ControlPlaneUsers;
 import dev.holdpoint.admission.policy.Hardening;
 import dev.holdpoint.admission.policy.RuleText;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ClusterObjects;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.ControlPlaneNames;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.KubeFailure;
-import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Installation;
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.VersionInfo;
 import java.io.IOException;
@@ -24,10 +24,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Checks a cluster before {@code install} changes anything in it. */
-final class ClusterCheck {
+record ClusterCheck(KubernetesClient client, ChartValues values, Consumer<String> warn) {
     private static final int OLDEST_MINOR = 30;
 
     /** A sample of what the chart creates, as API group and resource. */
@@ -37,38 +38,26 @@ final class ClusterCheck {
             List.of("admissionregistration.k8s.io", "validatingadmissionpolicies"),
             List.of("rbac.authorization.k8s.io", "clusterroles"));
 
-    private final KubernetesClient client;
-    private final ChartValues values;
-    private final java.util.function.Consumer<String> warn;
-
-    ClusterCheck(KubernetesClient client, ChartValues values, java.util.function.Consumer<String> warn) {
-        this.client = client;
-        this.values = values;
-        this.warn = warn;
-    }
-
     /** Returns the cluster's version and the caller's name, as a line for the user. */
     String require() {
         VersionInfo version = KubeFailure.of("ask the API server for its version", client::getKubernetesVersion);
         // Managed clusters report a minor version such as "30+".
         if (version.getMajor().equals("1")
                 && Integer.parseInt(version.getMinor().replaceAll("\\D", "")) < OLDEST_MINOR) {
-            throw new UserError(
-                    Exit.STALLED,
+            throw UserError.stalled(
                     "the cluster runs Kubernetes " + version.getGitVersion() + ", and Holdpoint needs 1." + OLDEST_MINOR
                             + " or newer for its admission policies; upgrade the cluster");
         }
         String user = new StateClient(client).user();
         if (!values.list("installers").contains(user)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "you are " + user + ", and " + values.file() + " names the installers " + values.list("installers")
                             + ". Only they can change Holdpoint; " + howToBeInstaller(user, values.list("installers")));
         }
         permissions(user);
         controlPlane();
         new NodeCheck(client, values).selectors().forEach(warn);
-        operator().ifPresent(this::sameInstallation);
+        ClusterObjects.deployment(client, "operator").ifPresent(this::sameInstallation);
         return "Kubernetes " + version.getGitVersion() + " at " + client.getMasterUrl() + ", as " + user;
     }
 
@@ -91,31 +80,18 @@ final class ClusterCheck {
                 .map(List::getLast)
                 .toList();
         if (!missing.isEmpty()) {
-            throw new UserError(
-                    Exit.STALLED,
+            throw UserError.stalled(
                     user + " may not create " + String.join(", ", missing)
                             + "; install as a cluster administrator, or have one apply this release's manifests/installer (docs/install/install.md)");
         }
     }
 
     private boolean mayCreate(String group, String resource) {
-        var review = new SelfSubjectAccessReviewBuilder()
-                .withNewSpec()
-                .withNewResourceAttributes()
+        var what = new ResourceAttributesBuilder()
                 .withVerb("create")
                 .withGroup(group)
-                .withResource(resource)
-                .endResourceAttributes()
-                .endSpec()
-                .build();
-        return KubeFailure.of(
-                "check your permissions",
-                () -> client.authorization()
-                        .v1()
-                        .selfSubjectAccessReview()
-                        .create(review)
-                        .getStatus()
-                        .getAllowed());
+                .withResource(resource);
+        return KubeFailure.of("check your permissions", () -> ClusterObjects.may(client, what.build()));
     }
 
     /** A name that is bound to a control plane's role need not be in use, so only a risk to other workloads stops the installation. */
@@ -124,12 +100,10 @@ final class ClusterCheck {
         Optional<String> managers = unnamed("controllerManagers", found.controllerManagers());
         if (managers.isPresent()
                 && values.hardening() == Hardening.Enforce
-                && operator().isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    managers.get()
-                            + " With `hardening: Enforce`, the cluster's own controllers would be denied their tokens."
-                            + " Add the name, or start with `hardening: Audit`.");
+                && ClusterObjects.deployment(client, "operator").isEmpty()) {
+            throw UserError.badInput(managers.get()
+                    + " With `hardening: Enforce`, the cluster's own controllers would be denied their tokens."
+                    + " Add the name, or start with `hardening: Audit`.");
         }
         managers.ifPresent(warn);
         unnamed("schedulers", found.schedulers()).ifPresent(warn);
@@ -145,35 +119,20 @@ final class ClusterCheck {
                         + " does not list in `" + value + "`.");
     }
 
-    private Optional<Deployment> operator() {
-        return Optional.ofNullable(KubeFailure.of(
-                "read the Deployment operator",
-                () -> client.apps()
-                        .deployments()
-                        .inNamespace(Namespaces.SYSTEM)
-                        .withName("operator")
-                        .get()));
-    }
-
     private void sameInstallation(Deployment operator) {
         String pin = variable(operator, Installation.ROSTER_PIN);
         if (!pin.equals(values.rosterPin().hex())) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "this cluster already runs a Holdpoint with another first roster (" + pin + "). Install from that"
-                            + " installation's folder, or select another cluster with --context.");
+            throw UserError.badInput("this cluster already runs a Holdpoint with another first roster (" + pin
+                    + "). Install from that" + " installation's folder, or select another cluster with --context.");
         }
         if (!operator.getMetadata().getAnnotations().containsKey("meta.helm.sh/release-name")) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "Helm did not install this cluster's Holdpoint. Keep using the tool that did; --dry-run prints the manifests.");
         }
         if (values.statesKey().isEmpty()
                 && !variable(operator, Installation.STATES_KEY).isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "this cluster encrypts states, and " + values.file() + " has no statesKey; add `statesKey: "
-                            + variable(operator, Installation.STATES_KEY) + "`");
+            throw UserError.badInput("this cluster encrypts states, and " + values.file()
+                    + " has no statesKey; add `statesKey: " + variable(operator, Installation.STATES_KEY) + "`");
         }
         String image = variable(operator, Installation.IMAGE);
         boolean running = operator.getStatus() != null
@@ -181,24 +140,15 @@ final class ClusterCheck {
         if (running
                 && !image.equals(values.image())
                 && !values.list("formerImages").contains(image)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "this is an upgrade, and the runs of the current image would be denied. Add this line to "
                             + values.file() + ":\n  formerImages: [\"" + image + "\"]");
         }
     }
 
-    private static String variable(Deployment deployment, String name) {
-        return deployment.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
-                .filter(variable -> variable.getName().equals(name) && variable.getValue() != null)
-                .map(EnvVar::getValue)
-                .findFirst()
-                .orElse("");
-    }
-
     /** Why the canary would stop applies after this installation until people acknowledge it; empty if it would not. */
     Optional<String> policyChange(Helm helm) {
-        if (operator().isEmpty()) {
+        if (ClusterObjects.deployment(client, "operator").isEmpty()) {
             return Optional.empty();
         }
         KubeAdmissionHealth canary = new KubeAdmissionHealth(client, Clock.systemUTC());
@@ -215,7 +165,7 @@ final class ClusterCheck {
     }
 
     private static String digest(String manifests) {
-        try (var documents = new YAMLMapper().readerFor(JsonNode.class).<JsonNode>readValues(manifests)) {
+        try (var documents = Mappers.YAML.readerFor(JsonNode.class).<JsonNode>readValues(manifests)) {
             return RuleText.digest(documents.readAll().stream()
                             .filter(JsonNode::isObject)
                             .toList())

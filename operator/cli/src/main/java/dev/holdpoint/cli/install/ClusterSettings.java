@@ -1,39 +1,31 @@
 package dev.holdpoint.cli.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.SettingsStatus;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.SettingsProblem;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.settings.SettingsReferences;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Reads and writes the signed settings of a cluster. */
-final class ClusterSettings {
-    private final KubernetesClient client;
-
-    ClusterSettings(KubernetesClient client) {
-        this.client = client;
-    }
-
-    /** By {@link FolderSettings#id}; empty while the CRDs are not installed. */
+record ClusterSettings(KubernetesClient client) {
+    /** By {@link SettingsSet#key}; empty while the CRDs are not installed. */
     Map<String, CustomResource<?, ? extends SettingsStatus>> all() {
         Map<String, CustomResource<?, ? extends SettingsStatus>> all = new LinkedHashMap<>();
         for (var kind : FolderSettings.KINDS) {
             try {
-                client.resources(kind).list().getItems().forEach(it -> all.put(FolderSettings.id(it), it));
+                client.resources(kind).list().getItems().forEach(it -> all.put(SettingsSet.key(it), it));
             } catch (KubernetesClientException e) {
                 if (e.getCode() != java.net.HttpURLConnection.HTTP_NOT_FOUND) {
                     throw KubeFailure.of("list the " + HasMetadata.getPlural(kind), e);
@@ -50,16 +42,10 @@ final class ClusterSettings {
         return ids;
     }
 
-    List<ChangeRepository> repositories() {
-        return KubeFailure.of(
-                "list the repositories",
-                () -> client.resources(ChangeRepository.class).list().getItems());
-    }
-
     Map<String, HasMetadata> inForce() {
         return all().values().stream()
                 .filter(it -> SettingsProblem.of(it).isEmpty())
-                .collect(Collectors.toMap(FolderSettings::id, it -> it));
+                .collect(Collectors.toMap(SettingsSet::key, it -> it));
     }
 
     /** @throws UserError if a stack names a repository or a policy that neither the folder nor the cluster has */
@@ -68,12 +54,10 @@ final class ClusterSettings {
         settings.documents().forEach(document -> ids.add(document.id()));
         for (FolderSettings.Document document : settings.documents()) {
             SettingsReferences.missing(document.object(), ids).ifPresent(missing -> {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        document.id() + " names " + missing
-                                + ", which is neither in the folder nor in the cluster. Nothing was installed."
-                                + " Add it, or correct the name: holdpoint settings edit -f "
-                                + ShellWord.of(document.file()));
+                throw UserError.badInput(document.id() + " names " + missing
+                        + ", which is neither in the folder nor in the cluster. Nothing was installed."
+                        + " Add it, or correct the name: holdpoint settings edit -f "
+                        + ShellWord.of(document.file()));
             });
         }
     }

@@ -1,15 +1,12 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.KnownFolders;
-import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsFolder;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,21 +21,20 @@ import java.util.stream.Stream;
  * @param named the folder or file of {@code --dir}
  * @param roster the cluster's
  */
-record DocumentSearch(
-        SettingsInput input, Optional<Path> named, Map<String, String> environment, ApproverRoster roster) {
+record DocumentSearch(Optional<Path> named, Map<String, String> environment, ApproverRoster roster) {
     /** Searches the folders in order, and skips those of other installations. */
     public Optional<DocumentEditor> find(Class<? extends HasMetadata> kind, String name) {
         for (Path folder : folders()) {
             Optional<DocumentEditor> found = Optional.empty();
             boolean otherRoster = false;
-            for (Path file : SettingsFolder.files(input, folder)) {
-                List<HasMetadata> objects = input.objects(file);
+            for (Path file : SettingsFolder.files(folder)) {
+                List<HasMetadata> objects = SettingsReader.objects(file);
                 for (int i = 0; i < objects.size(); i++) {
                     HasMetadata object = objects.get(i);
                     otherRoster |= object instanceof ApproverRoster && !SettingsSet.same(object, roster);
                     if (kind.isInstance(object)
                             && name.equals(object.getMetadata().getName())) {
-                        found = Optional.of(new DocumentEditor(input, file, i, roster));
+                        found = Optional.of(new DocumentEditor(file, i, roster));
                     }
                 }
             }
@@ -53,16 +49,11 @@ record DocumentSearch(
         if (named.isPresent()) {
             return List.of(named.get());
         }
-        try {
-            return Stream.concat(Stream.of(Path.of(".")), new KnownFolders(environment).all().stream())
-                    .map(root -> new InstallFolder(root.normalize()))
-                    .filter(it -> Files.exists(it.values()))
-                    .map(InstallFolder::settings)
-                    .filter(Files::isDirectory)
-                    .toList();
-        } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "cannot read the list of your folders (" + e.getMessage() + "); pass --dir");
-        }
+        return Stream.concat(Stream.of(Path.of(".")), new KnownFolders(environment).all().stream())
+                .map(root -> new InstallFolder(root.normalize()))
+                .filter(it -> Files.exists(it.values()))
+                .map(InstallFolder::settings)
+                .filter(Files::isDirectory)
+                .toList();
     }
 }

@@ -1,27 +1,19 @@
 package dev.holdpoint.cli.install;
 
-import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
 /** The values and settings of an installation's folder, for commands other than {@code install}. */
 public final class FolderContents {
-
     private final ChartValues values;
     private final FolderSettings settings;
 
-    public FolderContents(InstallFolder folder, SettingsInput input) {
-        if (!Files.exists(folder.values())) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "there is no " + folder.values() + "; name the folder that `holdpoint init` wrote");
-        }
-        values = ChartValues.parse(folder.values(), input.text(folder.values()));
-        settings = FolderSettings.read(folder.settings(), input);
+    public FolderContents(InstallFolder folder) {
+        values = folder.chartValues();
+        settings = FolderSettings.read(folder.settings());
     }
 
     public Sha256 rosterPin() {
@@ -45,7 +37,7 @@ public final class FolderContents {
     /** The file that contains one of these settings. */
     public Path fileOf(HasMetadata object) {
         return settings.documents().stream()
-                .filter(document -> document.id().equals(FolderSettings.id(object)))
+                .filter(document -> document.id().equals(SettingsSet.key(object)))
                 .findFirst()
                 .orElseThrow()
                 .file();

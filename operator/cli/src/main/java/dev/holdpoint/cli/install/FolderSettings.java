@@ -6,10 +6,9 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.SettingsFolder;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -32,22 +31,18 @@ record FolderSettings(List<Document> documents) {
 
     record Document(Path file, HasMetadata object) {
         String id() {
-            return FolderSettings.id(object);
+            return SettingsSet.key(object);
         }
     }
 
-    static String id(HasMetadata object) {
-        return object.getKind() + " " + object.getMetadata().getName();
-    }
-
-    static FolderSettings read(Path folder, SettingsInput input) {
+    static FolderSettings read(Path folder) {
         Map<String, Document> byId = new LinkedHashMap<>();
-        for (Path file : SettingsFolder.files(input, folder)) {
-            for (HasMetadata object : input.objects(file)) {
-                Document first = byId.putIfAbsent(id(object), new Document(file, object));
+        for (Path file : SettingsFolder.files(folder)) {
+            for (HasMetadata object : SettingsReader.objects(file)) {
+                Document first = byId.putIfAbsent(SettingsSet.key(object), new Document(file, object));
                 if (first != null) {
-                    throw new UserError(
-                            Exit.BAD_INPUT, id(object) + " is in both " + first.file() + " and " + file + "; keep one");
+                    throw UserError.badInput(
+                            SettingsSet.key(object) + " is in both " + first.file() + " and " + file + "; keep one");
                 }
             }
         }
@@ -56,8 +51,7 @@ record FolderSettings(List<Document> documents) {
                 .toList());
         int rosters = settings.all(ApproverRoster.class).size();
         if (rosters != 1) {
-            throw new UserError(
-                    Exit.BAD_INPUT, folder + " has " + rosters + " rosters; an installation needs exactly one");
+            throw UserError.badInput(folder + " has " + rosters + " rosters; an installation needs exactly one");
         }
         return settings;
     }

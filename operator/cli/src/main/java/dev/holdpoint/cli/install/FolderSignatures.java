@@ -1,16 +1,15 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ final class FolderSignatures {
     private final Sha256 pin;
     private final Map<String, HasMetadata> inForce;
 
-    /** @param inForce the cluster's settings that are in force, by {@link FolderSettings#id}; empty for a new installation */
+    /** @param inForce the cluster's settings that are in force, by {@link SettingsSet#key}; empty for a new installation */
     FolderSignatures(Sha256 pin, Map<String, HasMetadata> inForce) {
         this.pin = pin;
         this.inForce = inForce;
@@ -58,8 +57,7 @@ final class FolderSignatures {
             }
         }
         if (!problems.isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "these settings would not be in force, so nothing was installed:\n" + String.join("\n", problems)
                             + "\nAfter an edit, `holdpoint settings edit` raises the version and signs. To add a signature:"
                             + files.stream()
@@ -69,10 +67,7 @@ final class FolderSignatures {
     }
 
     private Roster roster(ApproverRoster object, String where) {
-        return switch (texts.roster(object)) {
-            case Parsed.Ok<Roster>(var roster) -> roster;
-            case Parsed.Bad<Roster>(var reason) ->
-                throw new UserError(Exit.BAD_INPUT, "the roster in " + where + " is not valid: " + reason);
-        };
+        return texts.roster(object)
+                .orThrow(reason -> UserError.badInput("the roster in " + where + " is not valid: " + reason));
     }
 }

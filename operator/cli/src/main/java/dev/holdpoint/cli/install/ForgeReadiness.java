@@ -4,9 +4,11 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.ForgeProblemStatus;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.doctor.ForgeFindings;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.ports.ForgeAudit.Account;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.time.Duration;
@@ -69,7 +71,7 @@ final class ForgeReadiness {
     }
 
     private Optional<Obstacle> obstacle(ChangeRepository repository, Account account) {
-        String subject = FolderSettings.id(repository) + ", " + account.name().toLowerCase(Locale.ROOT) + " account: ";
+        String subject = SettingsSet.key(repository) + ", " + account.name().toLowerCase(Locale.ROOT) + " account: ";
         Optional<ForgeAuditStatus> audit = ForgeFindings.current(repository, account, clock.instant())
                 .filter(it -> !outdated.contains(id(repository, it)));
         return audit.isEmpty()
@@ -91,10 +93,9 @@ final class ForgeReadiness {
     }
 
     private List<ChangeRepository> repositories() {
-        return new ClusterSettings(client)
-                .repositories().stream()
-                        .filter(it -> it.getSpec().forge != null
-                                && names.contains(it.getMetadata().getName()))
-                        .toList();
+        return ClusterObjects.all(client, ChangeRepository.class).stream()
+                .filter(it -> it.getSpec().forge != null
+                        && names.contains(it.getMetadata().getName()))
+                .toList();
     }
 }

@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.install;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,8 +13,7 @@ public record Home(Path root) {
     public static Home ofLauncher() {
         String root = System.getProperty("holdpoint.home");
         if (root == null) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "this command needs the Helm chart; run it from a release archive (bin/holdpoint) or a clone (./holdpoint)");
         }
         return new Home(Path.of(root));
@@ -55,7 +53,7 @@ public record Home(Path root) {
         try (java.io.Reader reader = Files.newBufferedReader(file)) {
             release.load(reader);
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read " + file + "; unpack the release archive again");
+            throw UserError.badInput("cannot read " + file + "; unpack the release archive again");
         }
         return Optional.ofNullable(release.getProperty(property)).filter(value -> !value.isBlank());
     }

@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.state.ImportBatch;
 import dev.holdpoint.cli.state.StateFile;
 import dev.holdpoint.cli.state.StateImport;
@@ -12,7 +13,6 @@ import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +22,6 @@ import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The last step of {@code install}: opens the import of each local state that the user agrees to, and prints the command for the others.
@@ -32,14 +31,11 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param limit how long to wait for each plan
  */
 record ImportOffer(
-        KubernetesClient client, CommandSpec spec, Predicate<String> consent, String clusterFlags, Duration limit) {
-
-    /** Asks at the terminal. Without one, the answer is no. */
-    @SuppressWarnings("SystemConsoleNull") // Java 22 to 24 always have a console, which then reads standard input.
-    static boolean ask(String question) {
-        String answer = System.console() == null ? null : System.console().readLine("%n%s [Y/n] ", question);
-        return answer != null && answer.strip().matches("(?i)(y|yes)?");
-    }
+        KubernetesClient client,
+        UserTerminal terminal,
+        Predicate<String> consent,
+        String clusterFlags,
+        Duration limit) {
 
     /** Returns the highest exit code of the imports. One that fails does not stop the others. */
     int run(List<StateToImport> states, FolderSettings settings) {
@@ -56,18 +52,16 @@ record ImportOffer(
                             ? importOne(ofRepository.getFirst(), settings, left)
                             : importSeveral(ofRepository, left)));
         }
-        PrintWriter out = spec.commandLine().getOut();
         if (!left.isEmpty()) {
-            out.println();
-            out.println(
+            terminal.say("");
+            terminal.say(
                     "These stacks plan no change until their state is imported. Stop applying them elsewhere, and run in the repository's root:");
-            left.forEach(state -> out.println("  " + Sentences.visible(state.command() + clusterFlags)));
+            left.forEach(state -> terminal.say("  " + state.command() + clusterFlags));
         }
         if (left.size() > 1) {
-            out.println("Or import them together, with one approval from each person:");
-            out.println("  " + Sentences.visible("holdpoint state import --all" + clusterFlags));
+            terminal.say("Or import them together, with one approval from each person:");
+            terminal.say("  " + "holdpoint state import --all" + clusterFlags);
         }
-        out.flush();
         return exit;
     }
 
@@ -83,7 +77,7 @@ record ImportOffer(
         Path checkout = files.get(states.getFirst().name()).toAbsolutePath().resolveSibling("");
         ImportBatch.Request request =
                 new ImportBatch.Request(Namespaces.AGENTS, StateImport.DEFAULT_REASON, checkout, clusterFlags, limit);
-        ImportBatch.Outcome outcome = new ImportBatch(client, spec, request)
+        ImportBatch.Outcome outcome = new ImportBatch(client, terminal, request)
                 .run(
                         states.stream().map(StateToImport::stack).toList(),
                         stack -> StateFile.read(
@@ -93,29 +87,27 @@ record ImportOffer(
     }
 
     private int attempt(IntSupplier step) {
-        spec.commandLine().getOut().println();
-        return UserError.reported(spec, () -> {
-            try {
-                return step.getAsInt();
-            } catch (Stalled e) {
-                throw StateImport.denied(e);
-            }
-        });
+        terminal.say("");
+        try {
+            return step.getAsInt();
+        } catch (Stalled e) {
+            return terminal.report(StateImport.denied(e));
+        } catch (UserError e) {
+            return terminal.report(e);
+        }
     }
 
     private int importOne(StateToImport state, FolderSettings settings, List<StateToImport> left) {
-        PrintWriter out = spec.commandLine().getOut();
         StateClient cluster = new StateClient(client);
         InfrastructureChange opened =
-                StateImport.start(cluster, state.name(), state.file().orElseThrow(), out);
+                StateImport.start(cluster, state.name(), state.file().orElseThrow(), terminal);
         left.remove(state);
-        out.println();
-        out.println("Planning the import of " + state.name()
+        terminal.say("");
+        terminal.say("Planning the import of " + state.name()
                 + ". From now on, do not apply this stack with the local state.");
-        out.flush();
         boolean onForge = settings.all(ChangeRepository.class).stream()
                 .anyMatch(it -> it.getSpec().forge != null
                         && it.getMetadata().getName().equals(state.stack().getSpec().repository));
-        return StateImport.follow(cluster, opened, onForge, limit, out);
+        return StateImport.follow(cluster, opened, onForge, limit, terminal);
     }
 }

@@ -3,23 +3,22 @@ package dev.holdpoint.cli.install;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.StandardOutput;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.route.Dialog;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,20 +28,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code install}: brings a cluster to what the folder of {@code init} describes. */
 @Command(
         name = "install",
-        mixinStandardHelpOptions = true,
         description = {
             "Installs or updates Holdpoint from the folder that `holdpoint init` wrote: checks the cluster and the signatures,"
                     + " installs the chart, creates the Secrets, applies the settings, and waits until all is ready."
@@ -50,10 +45,7 @@ import picocli.CommandLine.Spec;
             "Exit 0 when ready; 2 for bad input; 4 when signatures are missing or an import is refused; 5 when the cluster does not answer;"
                     + " 6 when an administrator must act."
         })
-public final class InstallCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class InstallCommand extends CliCommand {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
@@ -94,34 +86,26 @@ public final class InstallCommand implements Callable<Integer> {
     private int timeout = 600;
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            InstallFolder folder = new InstallFolder(root);
-            if (!Files.exists(folder.values())) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        "there is no " + folder.values() + "; name the folder that `holdpoint init` wrote");
-            }
-            SettingsInput input = new SettingsInput(spec);
-            ChartValues values = ChartValues.parse(folder.values(), input.text(folder.values()));
-            FolderSettings settings = FolderSettings.read(folder.settings(), input);
-            List<HasMetadata> agents = Files.exists(folder.agents())
-                    ? ManifestFile.read(
-                            folder.agents(),
-                            input.text(folder.agents()),
-                            List.of("ServiceAccount", "Role", "RoleBinding"),
-                            Namespaces.AGENTS)
-                    : List.of();
-            Helm helm = new Helm(Home.ofLauncher(), values);
-            String chart = helm.render();
-            if (dryRun) {
-                print(chart, values, agents, settings);
-                return Exit.DONE;
-            }
-            try (KubernetesClient client = cluster.client()) {
-                return install(client, helm, values, agents, settings);
-            }
-        });
+    protected int run() {
+        InstallFolder folder = new InstallFolder(root);
+        ChartValues values = folder.chartValues();
+        FolderSettings settings = FolderSettings.read(folder.settings());
+        List<HasMetadata> agents = Files.exists(folder.agents())
+                ? ManifestFile.read(
+                        folder.agents(),
+                        SettingsReader.text(folder.agents()),
+                        List.of("ServiceAccount", "Role", "RoleBinding"),
+                        Namespaces.AGENTS)
+                : List.of();
+        Helm helm = new Helm(Home.ofLauncher(), values);
+        String chart = helm.render();
+        if (dryRun) {
+            print(chart, values, agents, settings);
+            return Exit.DONE;
+        }
+        try (KubernetesClient client = cluster.client()) {
+            return install(client, helm, values, agents, settings);
+        }
     }
 
     private PrivateFolder privateFolder(ChartValues values) {
@@ -131,12 +115,12 @@ public final class InstallCommand implements Callable<Integer> {
     }
 
     private void print(String chart, ChartValues values, List<HasMetadata> agents, FolderSettings settings) {
-        PrintWriter err = spec.commandLine().getErr();
         FolderSignatures signatures = new FolderSignatures(values.rosterPin(), Map.of());
         if (signatures.isPinned(settings)) {
             signatures.require(settings);
         } else {
-            err.println("The roster is not the pinned first one, so signatures cannot be checked without the cluster.");
+            terminal.note(
+                    "The roster is not the pinned first one, so signatures cannot be checked without the cluster.");
         }
         var yaml = new io.fabric8.kubernetes.client.utils.KubernetesSerialization();
         String rest = Stream.concat(agents.stream(), settings.all(HasMetadata.class).stream())
@@ -145,20 +129,18 @@ public final class InstallCommand implements Callable<Integer> {
         StandardOutput.write(System.out, (chart.stripTrailing() + "\n" + rest).getBytes(StandardCharsets.UTF_8));
         Path file = privateFolder(values).secrets();
         if (Files.exists(file)) {
-            err.println("The Secrets are not included. Create them once: kubectl create -f " + ShellWord.of(file));
+            terminal.note("The Secrets are not included. Create them once: kubectl create -f " + ShellWord.of(file));
         }
         StackSecretFiles.read(privateFolder(values), settings)
                 .forEach(files ->
-                        err.println("Create this stack's Secret once, and delete the folder: " + files.command()));
+                        terminal.note("Create this stack's Secret once, and delete the folder: " + files.command()));
         existingStates(settings.all(InfrastructureStack.class), privateFolder(values))
-                .forEach(state -> err.println("Import this state once, after the first sync: " + state.command()));
-        err.flush();
+                .forEach(state -> terminal.note("Import this state once, after the first sync: " + state.command()));
     }
 
     private int install(
             KubernetesClient client, Helm helm, ChartValues values, List<HasMetadata> agents, FolderSettings inFolder) {
-        PrintWriter out = spec.commandLine().getOut();
-        ProgressLog log = new ProgressLog(out, Duration.ofSeconds(timeout));
+        ProgressLog log = new ProgressLog(terminal, Duration.ofSeconds(timeout));
         ClusterCheck check = new ClusterCheck(client, values, log::warn);
         log.ok(check.require());
         Home.ofLauncher()
@@ -178,7 +160,7 @@ public final class InstallCommand implements Callable<Integer> {
                 .forEach(repository ->
                         values.blockedRepository(repository.getSpec().url).ifPresent(log::warn));
         PrivateFolder local = privateFolder(values);
-        RoleSecretFile keys = new RoleSecretFile(client, local.secrets(), new SettingsInput(spec));
+        RoleSecretFile keys = new RoleSecretFile(client, local.secrets());
         keys.require(values, settings.all(ChangeRepository.class));
         List<StackSecretFiles> stackSecrets = StackSecretFiles.read(local, settings);
         Optional<BucketKey> bucketKey =
@@ -187,8 +169,7 @@ public final class InstallCommand implements Callable<Integer> {
                 .map(why -> why
                         + ". Applies then stop until that is acknowledged (docs/operate/two-person-operations.md).");
         if (acknowledgement.isPresent() && !changePolicies) {
-            throw new UserError(
-                    Exit.REFUSED, acknowledgement.get() + " Nothing was changed; add --change-policies to go ahead.");
+            throw UserError.refused(acknowledgement.get() + " Nothing was changed; add --change-policies to go ahead.");
         }
 
         createReleaseNamespace(client);
@@ -205,7 +186,7 @@ public final class InstallCommand implements Callable<Integer> {
         stackSecrets.forEach(files -> files.store(client, log));
         log.await(new Readiness(client)::crds);
         agents.forEach(object -> KubeFailure.of(
-                "apply " + FolderSettings.id(object),
+                "apply " + SettingsSet.key(object),
                 () -> client.resource(object)
                         .fieldManager("holdpoint")
                         .forceConflicts()
@@ -235,21 +216,20 @@ public final class InstallCommand implements Callable<Integer> {
         });
         stored.besides(settings)
                 .forEach(id -> log.warn(id + " is in the cluster but not in the folder, and stays in force"));
-        SettingsInRepository.propose(
-                usable, new InstallFolder(root), values.rosterPin(), new Dialog(spec, UserSession.ofProcess()), log);
+        SettingsInRepository.propose(usable, new InstallFolder(root), values.rosterPin(), terminal, log);
         if (!keepSecrets && differing.isEmpty() && keys.deleteFile()) {
             log.ok("deleted the local copy of keys and tokens, " + local.secrets());
         }
         if (!keepSecrets) {
             stackSecrets.forEach(files -> files.deleteStored(log));
         }
-        out.println();
-        out.println(
+        terminal.say("");
+        terminal.say(
                 acknowledgement.isEmpty()
                         ? "Holdpoint is ready."
                         : "Holdpoint is installed. Applies wait for the acknowledgement.");
         if (!unrecovered.isEmpty()) {
-            out.println("Stacks that wait for their state: " + unrecovered.size() + ". Run: holdpoint recover "
+            terminal.say("Stacks that wait for their state: " + unrecovered.size() + ". Run: holdpoint recover "
                     + ShellWord.of(root) + " --state-key "
                     + (Files.exists(local.statesKey()) ? ShellWord.of(local.statesKey()) : "FILE") + cluster.flags());
         }
@@ -265,10 +245,8 @@ public final class InstallCommand implements Callable<Integer> {
             FolderSettings usable) {
         boolean hasStacks = !settings.all(InfrastructureStack.class).isEmpty();
         if (!hasStacks) {
-            spec.commandLine()
-                    .getOut()
-                    .println("The folder has no stack yet. Push a root module, and run: holdpoint init "
-                            + ShellWord.of(root));
+            terminal.say(
+                    "The folder has no stack yet. Push a root module, and run: holdpoint init " + ShellWord.of(root));
         }
         Optional<String> agent = agents.stream()
                 .filter(ServiceAccount.class::isInstance)
@@ -282,12 +260,14 @@ public final class InstallCommand implements Callable<Integer> {
                         .isEmpty())
                 .toList();
         String flags = cluster.flags();
-        new NextSteps(client, settings, spec.commandLine().getOut())
-                .print(local, agent.filter(any -> hasStacks), stateless, flags);
+        new NextSteps(client, settings, terminal).print(local, agent.filter(any -> hasStacks), stateless, flags);
         return new ImportOffer(
                         client,
-                        spec,
-                        question -> importStates || ImportOffer.ask(question),
+                        terminal,
+                        question -> importStates
+                                || terminal.prompt("\n" + question + " [Y/n] ")
+                                        .filter(it -> it.strip().matches("(?i)(y|yes)?"))
+                                        .isPresent(),
                         flags,
                         Duration.ofSeconds(timeout))
                 .run(existingStates(stateless, local), settings);
@@ -295,7 +275,7 @@ public final class InstallCommand implements Callable<Integer> {
 
     private List<StateToImport> existingStates(List<InfrastructureStack> stacks, PrivateFolder local) {
         return stacks.stream()
-                .flatMap(stack -> StateToImport.of(stack, local, new SettingsInput(spec)).stream())
+                .flatMap(stack -> StateToImport.of(stack, local).stream())
                 .toList();
     }
 

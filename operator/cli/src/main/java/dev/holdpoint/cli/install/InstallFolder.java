@@ -1,11 +1,9 @@
 package dev.holdpoint.cli.install;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.digest.Sha256;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -20,8 +18,15 @@ public record InstallFolder(Path root) {
     }
 
     /** The fingerprint of the first roster, from the values. */
-    public String rosterPin(SettingsInput files) {
-        return ChartValues.parse(values(), files.text(values())).rosterPin().hex();
+    public String rosterPin() {
+        return chartValues().rosterPin().hex();
+    }
+
+    ChartValues chartValues() {
+        if (!Files.exists(values())) {
+            throw UserError.badInput("there is no " + values() + "; name the folder that `holdpoint init` wrote");
+        }
+        return ChartValues.parse(values(), SettingsReader.text(values()));
     }
 
     /** The agents' service accounts, and who may issue their tokens. */
@@ -55,16 +60,11 @@ public record InstallFolder(Path root) {
     }
 
     /** The folder of this installation: the current one, or one that the user has installed from. */
-    public static Optional<InstallFolder> find(Sha256 pin, SettingsInput files, Map<String, String> environment) {
-        try {
-            return Stream.concat(Stream.of(Path.of(".")), new KnownFolders(environment).all().stream())
-                    .map(InstallFolder::new)
-                    .filter(it ->
-                            Files.exists(it.values()) && files.text(it.values()).contains(pin.hex()))
-                    .findFirst();
-        } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "cannot read the list of your folders (" + e.getMessage() + "); pass --dir");
-        }
+    public static Optional<InstallFolder> find(Sha256 pin, Map<String, String> environment) {
+        return Stream.concat(Stream.of(Path.of(".")), new KnownFolders(environment).all().stream())
+                .map(InstallFolder::new)
+                .filter(it -> Files.exists(it.values())
+                        && SettingsReader.text(it.values()).contains(pin.hex()))
+                .findFirst();
     }
 }

@@ -4,11 +4,10 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
-import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.route.Dialog;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsTree;
@@ -32,19 +31,19 @@ public final class InstallerRoute implements SettingsRoute {
     private static final Duration POLL = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
-    private final Dialog dialog;
+    private final UserTerminal terminal;
     private final Duration timeout;
     private final SettingsSet current;
     private final DocumentSearch search;
     private final List<DocumentEditor> created = new ArrayList<>();
 
     /** Without a folder, it searches those that the user has installed from. */
-    public InstallerRoute(KubernetesClient client, Optional<Path> folder, Dialog dialog, Duration timeout) {
+    public InstallerRoute(KubernetesClient client, Optional<Path> folder, UserTerminal terminal, Duration timeout) {
         this.client = client;
-        this.dialog = dialog;
+        this.terminal = terminal;
         this.timeout = timeout;
         this.current = new SettingsSet(new ClusterSettings(client).all().values());
-        this.search = new DocumentSearch(dialog.input(), folder, dialog.user().environment(), current.people());
+        this.search = new DocumentSearch(folder, terminal.user().environment(), current.people());
     }
 
     @Override
@@ -75,7 +74,7 @@ public final class InstallerRoute implements SettingsRoute {
                                 .map(stack -> create(guard, stack.file()))
                         : Optional.empty())
                 .orElseThrow(
-                        () -> Dialog.wrong(
+                        () -> UserError.badInputLine(
                                 "found no folder with the " + word(object)
                                         + " and this cluster's roster. Name the installation's folder with --dir, and update it from Git or with `holdpoint settings pull`"));
     }
@@ -90,11 +89,11 @@ public final class InstallerRoute implements SettingsRoute {
         Path parent = stackFile.toAbsolutePath().getParent();
         Path folder = parent.endsWith("stacks") ? parent.getParent() : parent;
         if (Files.exists(folder.resolve("guards/" + guard.getMetadata().getName() + ".yaml"))) {
-            throw Dialog.wrong(
+            throw UserError.badInputLine(
                     "the file of the new " + word(guard) + " exists in " + folder.resolve("guards") + "; rename it");
         }
-        created.add(new SettingsTree(dialog.input(), folder, List.of(), current.people())
-                .put(new CanonicalSettings().unsigned(guard, 1)));
+        created.add(
+                new SettingsTree(folder, List.of(), current.people()).put(new CanonicalSettings().unsigned(guard, 1)));
         return created.getLast();
     }
 
@@ -119,12 +118,12 @@ public final class InstallerRoute implements SettingsRoute {
             if (missing.isEmpty()) {
                 apply(next);
                 await(next);
-                dialog.say(version + " is applied. Commit the file.");
+                terminal.say(version + " is applied. Commit the file.");
             } else {
                 complete = false;
-                dialog.say(version + " is not applied yet: " + String.join("; ", missing) + ".");
-                dialog.say("Commit and push the file. Each signer reads it, and runs this on their copy:");
-                dialog.say("  " + editor.signCommand());
+                terminal.say(version + " is not applied yet: " + String.join("; ", missing) + ".");
+                terminal.say("Commit and push the file. Each signer reads it, and runs this on their copy:");
+                terminal.say("  " + editor.signCommand());
             }
         }
         return complete;
@@ -138,10 +137,8 @@ public final class InstallerRoute implements SettingsRoute {
     private void apply(HasMetadata next) {
         Optional<HasMetadata> stored = stored(next);
         if (stored.filter(it -> !current.has(it)).isPresent()) {
-            throw new UserError(
-                    Exit.UNAVAILABLE,
-                    "somebody edited the " + word(next)
-                            + " just now. Update the folder from Git, and run this command again");
+            throw UserError.unavailable("somebody edited the " + word(next)
+                    + " just now. Update the folder from Git, and run this command again");
         }
         if (stored.filter(it -> isInForce(it) && SettingsSet.same(it, next)).isEmpty()) {
             KubeFailure.of(
@@ -153,27 +150,23 @@ public final class InstallerRoute implements SettingsRoute {
     }
 
     private void await(HasMetadata next) {
-        long start = System.nanoTime();
-        do {
-            Optional<HasMetadata> seen = stored(next).filter(this::isInForce);
-            // Also after success: the ledger counts whole seconds, and a change must be opened later than its lift.
-            Pause.of(POLL);
-            if (seen.filter(it -> !(it instanceof DeletionGuard guard) || isLifted(guard))
-                    .isPresent()) {
-                return;
-            }
-        } while (System.nanoTime() - start < timeout.toNanos());
-        throw new UserError(
-                Exit.UNAVAILABLE,
-                "the " + word(next) + " is applied, but not in force after " + timeout.toSeconds()
-                        + " s. Check `holdpoint doctor`, then run this command again");
+        if (!new Poller(POLL, timeout)
+                .until(() -> stored(next)
+                        .filter(this::isInForce)
+                        .filter(it -> !(it instanceof DeletionGuard guard) || isLifted(guard))
+                        .isPresent())) {
+            throw UserError.unavailable("the " + word(next) + " is applied, but not in force after "
+                    + timeout.toSeconds() + " s. Check `holdpoint doctor`, then run this command again");
+        }
+        // The ledger counts whole seconds, and a change must be opened later than its lift.
+        Poller.pause(Duration.ofSeconds(1));
     }
 
     /** The status lists a new lift once the ledger has it. */
     private boolean isLifted(DeletionGuard guard) {
         GuardLift lift = guard.getSpec().lifts.getLast();
         if (!has(guard.getStatus().lifted, lift) && has(guard.getStatus().missing, lift)) {
-            throw Dialog.wrong(
+            throw UserError.badInputLine(
                     "the lift is applied, but the state of " + guard.getSpec().stack + " has no " + lift.address
                             + ". Unless the change imports it, check the address and its instance key, and lift that one");
         }
@@ -189,6 +182,6 @@ public final class InstallerRoute implements SettingsRoute {
                                 .signatures()
                                 .isEmpty()
                         && !it.file().toFile().delete())
-                .forEach(it -> dialog.say("Delete the unsigned " + it.file()));
+                .forEach(it -> terminal.say("Delete the unsigned " + it.file()));
     }
 }

@@ -1,9 +1,7 @@
 package dev.holdpoint.cli.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.settings.YamlDocuments;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,13 +19,10 @@ final class ManifestFile {
      * @param namespaces every object must name one of them
      */
     static List<HasMetadata> read(Path file, String text, List<String> kinds, String... namespaces) {
-        List<JsonNode> documents = switch (YamlDocuments.read(text)) {
-            case Parsed.Ok<List<JsonNode>>(var read) -> read;
-            // A parser's message can quote the text around the error.
-            case Parsed.Bad<List<JsonNode>>(var reason) ->
-                throw new UserError(
-                        Exit.BAD_INPUT, kinds.contains("Secret") ? file + " is not valid YAML" : file + ", " + reason);
-        };
+        // A parser's message can quote the text around the error.
+        List<JsonNode> documents = YamlDocuments.read(text)
+                .orThrow(reason ->
+                        UserError.badInput(file + (kinds.contains("Secret") ? " is not valid YAML" : ", " + reason)));
         List<HasMetadata> objects = new ArrayList<>();
         for (JsonNode document : documents) {
             String where = file + ", document " + (objects.size() + 1);
@@ -35,10 +30,8 @@ final class ManifestFile {
                     || !List.of(namespaces)
                             .contains(document.at("/metadata/namespace").asText())
                     || document.at("/metadata/name").asText().isEmpty()) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        where + ": expected a named " + String.join(" or ", kinds) + " in the namespace "
-                                + String.join(" or ", namespaces));
+                throw UserError.badInput(where + ": expected a named " + String.join(" or ", kinds)
+                        + " in the namespace " + String.join(" or ", namespaces));
             }
             objects.add(object(where, document));
         }
@@ -51,11 +44,11 @@ final class ManifestFile {
         try {
             HasMetadata object = new KubernetesSerialization().unmarshal(document.toString(), HasMetadata.class);
             if (object instanceof io.fabric8.kubernetes.api.model.GenericKubernetesResource) {
-                throw new UserError(Exit.BAD_INPUT, invalid);
+                throw UserError.badInput(invalid);
             }
             return object;
         } catch (KubernetesClientException | IllegalArgumentException e) {
-            throw new UserError(Exit.BAD_INPUT, invalid);
+            throw UserError.badInput(invalid);
         }
     }
 }

@@ -1,14 +1,13 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.cli.ClusterObjects;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.kubernetes.KubeSecrets;
 import dev.holdpoint.kubernetes.Namespaces;
-import dev.holdpoint.review.text.Sentences;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,18 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells the user what is left to do after an installation, and how to open the first change. */
-final class NextSteps {
+record NextSteps(KubernetesClient client, FolderSettings settings, UserTerminal terminal) {
     private static final int LISTED = 5;
-
-    private final KubernetesClient client;
-    private final FolderSettings settings;
-    private final PrintWriter out;
-
-    NextSteps(KubernetesClient client, FolderSettings settings, PrintWriter out) {
-        this.client = client;
-        this.settings = settings;
-        this.out = out;
-    }
 
     /**
      * @param stateless the stacks without stored state
@@ -68,29 +57,25 @@ final class NextSteps {
                 List.of(
                         "holdpoint agent kubeconfig " + name + " --out ~/" + name + ".kubeconfig" + clusterFlags,
                         "holdpoint propose --kubeconfig ~/" + name + ".kubeconfig --title 'What the edit does'")));
-        if (KubeFailure.of(
-                        "look for the console",
-                        () -> client.namespaces().withName(Namespaces.CONSOLE).get())
-                != null) {
+        if (ClusterObjects.find(client, Namespace.class, Namespaces.CONSOLE).isPresent()) {
             section(
                     "To see changes in the console at http://localhost:8090, unless you gave it an address:",
                     List.of("kubectl port-forward -n " + Namespaces.CONSOLE + " deployment/console 8090"
                             + clusterFlags));
         }
-        out.println();
-        out.println("`holdpoint doctor" + clusterFlags + "` lists what to tighten before production.");
-        out.flush();
+        terminal.say("");
+        terminal.say("`holdpoint doctor" + clusterFlags + "` lists what to tighten before production.");
     }
 
     private void section(String heading, List<String> lines) {
         if (lines.isEmpty()) {
             return;
         }
-        out.println();
-        out.println(heading);
-        lines.stream().limit(LISTED).forEach(line -> out.println("  " + Sentences.visible(line)));
+        terminal.say("");
+        terminal.say(heading);
+        lines.stream().limit(LISTED).forEach(line -> terminal.say("  " + line));
         if (lines.size() > LISTED) {
-            out.println("  and " + (lines.size() - LISTED) + " more");
+            terminal.say("  and " + (lines.size() - LISTED) + " more");
         }
     }
 
@@ -125,16 +110,8 @@ final class NextSteps {
 
     /** A user who may not read the Secret is reminded of it too. */
     private Optional<Secret> find(String name) {
-        try {
-            return Optional.ofNullable(client.secrets()
-                    .inNamespace(KubeSecrets.NAMESPACE)
-                    .withName(name)
-                    .get());
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == java.net.HttpURLConnection.HTTP_FORBIDDEN) {
-                return Optional.empty();
-            }
-            throw KubeFailure.of("read the Secret " + name, e);
-        }
+        return ClusterObjects.permitted(
+                "read the Secret " + name,
+                client.secrets().inNamespace(KubeSecrets.NAMESPACE).withName(name)::get);
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.ports.RunLabels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Node;
@@ -9,34 +9,23 @@ import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds out whether the cluster's present nodes can take Holdpoint's pods. An autoscaler may add others, so the results are warnings. */
-final class NodeCheck {
+record NodeCheck(KubernetesClient client, ChartValues values) {
     private static final String ENGINE_MEMORY = "3Gi";
     private static final String SIDECAR_MEMORY = "2Gi";
     private static final double GIB = 1 << 30;
 
-    private final KubernetesClient client;
-    private final ChartValues values;
-
-    NodeCheck(KubernetesClient client, ChartValues values) {
-        this.client = client;
-        this.values = values;
-    }
-
     /** A warning for each node selector that matches no node. */
     List<String> selectors() {
-        List<Node> nodes = permitted(
+        List<Node> nodes = ClusterObjects.permitted(
                         "list the nodes", () -> client.nodes().list().getItems())
                 .orElse(List.of());
         return Stream.of("nodeSelector", "runs.nodeSelector")
@@ -50,7 +39,7 @@ final class NodeCheck {
     Optional<String> roomForApplies() {
         long needed = bytes(value("runs.resources.limits.memory").asText(ENGINE_MEMORY))
                 + bytes(value("runs.sidecarResources.limits.memory").asText(SIDECAR_MEMORY));
-        return permitted("list the nodes and their pods", () -> mostFree(needed))
+        return ClusterObjects.permitted("list the nodes and their pods", () -> mostFree(needed))
                 .filter(free -> free < needed)
                 .map(free -> String.format(
                         Locale.ROOT,
@@ -137,17 +126,5 @@ final class NodeCheck {
 
     private static long bytes(String quantity) {
         return new Quantity(quantity).getNumericalAmount().longValue();
-    }
-
-    /** Empty for a dedicated installer, who may read neither nodes nor pods. */
-    private static <T> Optional<T> permitted(String what, Supplier<T> read) {
-        try {
-            return Optional.of(read.get());
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
-                return Optional.empty();
-            }
-            throw KubeFailure.of(what, e);
-        }
     }
 }

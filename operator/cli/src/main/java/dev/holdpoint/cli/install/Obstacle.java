@@ -12,7 +12,6 @@ import java.util.stream.Stream;
  * @param grace how long it can last in a healthy installation; {@code install} stops after that
  */
 record Obstacle(String why, String remedy, Duration grace) {
-
     /** An obstacle that waiting can remove. */
     static Obstacle temporary(String why) {
         return new Obstacle(why, "", ChronoUnit.FOREVER.getDuration());

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 
 /** Adapts {@code install} to a folder that {@code recover --prepare} has written to. */
 record PendingRecovery(FolderSettings settings) {
-
     /** The stacks that the folder's recoveries name. */
     private Set<String> stacks() {
         return settings.all(ChangeRepository.class).stream()

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.install;
 
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -8,7 +9,6 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -69,23 +69,12 @@ record PodReadiness(KubernetesClient client) {
     }
 
     private Optional<Pod> newestPod(String role) {
-        try {
-            return client
-                    .pods()
-                    .inNamespace(Namespaces.SYSTEM)
-                    .withLabel("app.kubernetes.io/name", role)
-                    .list()
-                    .getItems()
-                    .stream()
-                    .filter(pod -> !pod.isMarkedForDeletion())
-                    .max(Comparator.comparing(pod -> pod.getMetadata().getCreationTimestamp()));
-        } catch (KubernetesClientException e) {
-            // A dedicated installer may not read pods, and gets no details.
-            if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
-                return Optional.empty();
-            }
-            throw KubeFailure.of("list the pods of the " + role, e);
-        }
+        var pods = client.pods().inNamespace(Namespaces.SYSTEM).withLabel("app.kubernetes.io/name", role);
+        // A dedicated installer may not read pods, and gets no details.
+        return ClusterObjects.permitted("list the pods of the " + role, pods::list).stream()
+                .flatMap(list -> list.getItems().stream())
+                .filter(pod -> !pod.isMarkedForDeletion())
+                .max(Comparator.comparing(pod -> pod.getMetadata().getCreationTimestamp()));
     }
 
     private Optional<Obstacle> pod(String subject, Pod pod) {

@@ -1,43 +1,32 @@
 package dev.holdpoint.cli.install;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.admission.policy.ControlPlaneUsers;
 import dev.holdpoint.admission.policy.Hardening;
 import dev.holdpoint.admission.policy.PodValues;
 import dev.holdpoint.admission.policy.PolicyText;
 import dev.holdpoint.admission.policy.PolicyValues;
 import dev.holdpoint.admission.policy.Profile;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Mappers;
+import dev.holdpoint.cli.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code policies}: the admission rules as YAML on standard output, ready for {@code kubectl apply --server-side -f -}. */
 @Command(
-        mixinStandardHelpOptions = true,
         description =
                 "Prints the admission policies as YAML. Without --values they contain placeholders and let nobody install.")
-public final class PoliciesCommand implements Callable<Integer> {
-    private static final YAMLMapper YAML = YAMLMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
-
-    @Spec
-    private CommandSpec spec;
-
+public final class PoliciesCommand extends CliCommand {
     @Option(
             names = "--profile",
             paramLabel = "api|static",
@@ -75,7 +64,7 @@ public final class PoliciesCommand implements Callable<Integer> {
             String extraCAs) {
         PolicyValues read() {
             ObjectNode pods =
-                    YAML.createObjectNode().put("autopilot", autopilot).put("extraCAs", extraCAs);
+                    Mappers.YAML.createObjectNode().put("autopilot", autopilot).put("extraCAs", extraCAs);
             pods.set("runs", runs);
             pods.set("proxy", proxy);
             return new PolicyValues(
@@ -96,17 +85,17 @@ public final class PoliciesCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected int run() {
         String text = values == null ? PolicyText.yaml(PolicyValues.PLACEHOLDERS, profile) : filled();
-        spec.commandLine().getOut().print(text);
-        spec.commandLine().getOut().flush();
+        terminal.data(text);
         return Exit.DONE;
     }
 
     private String filled() {
         try {
             return PolicyText.yaml(
-                    YAML.readValue(Files.readString(values), Values.class)
+                    Mappers.YAML
+                            .readValue(Files.readString(values), Values.class)
                             .read()
                             .filled(),
                     profile);
@@ -119,7 +108,7 @@ public final class PoliciesCommand implements Callable<Integer> {
         }
     }
 
-    private CommandLine.ParameterException wrong(String why) {
-        return new CommandLine.ParameterException(spec.commandLine(), "--values " + values + ": " + why);
+    private UserError wrong(String why) {
+        return UserError.badInput("--values " + values + ": " + why);
     }
 }

@@ -1,10 +1,9 @@
 package dev.holdpoint.cli.install;
 
-import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.review.text.Sentences;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,13 +18,14 @@ final class ProgressLog {
     /** A step that is done sooner shows no reasons, which would only alarm. */
     private static final Duration QUIET = Duration.ofSeconds(15);
 
-    private final PrintWriter out;
+    private final UserTerminal terminal;
     private final Duration limit;
-    private final long start = System.nanoTime();
+    private final Poller poller;
 
-    ProgressLog(PrintWriter out, Duration limit) {
-        this.out = out;
+    ProgressLog(UserTerminal terminal, Duration limit) {
+        this.terminal = terminal;
         this.limit = limit;
+        this.poller = new Poller(POLL, limit);
     }
 
     void ok(String what) {
@@ -37,40 +37,34 @@ final class ProgressLog {
     }
 
     private void line(String mark, String text) {
-        out.printf("%-4s %s%n", mark, Sentences.visible(text));
-        out.flush();
+        terminal.say("%-4s %s".formatted(mark, text));
     }
 
     /** @param pending what is still missing, or empty */
     void await(Supplier<Optional<Obstacle>> pending) {
-        long since = System.nanoTime();
+        Duration since = poller.elapsed();
         // By remedy, because the cause may quote a pod's name or a time that changes with each attempt.
-        Map<String, Long> firstSeen = new HashMap<>();
+        Map<String, Duration> firstSeen = new HashMap<>();
         String shown = "";
         for (Optional<Obstacle> found = pending.get(); found.isPresent(); found = pending.get()) {
             Obstacle obstacle = found.get();
             String why = Sentences.visible(obstacle.why());
-            long now = System.nanoTime();
+            Duration now = poller.elapsed();
             firstSeen.keySet().retainAll(Set.of(obstacle.remedy()));
-            if (Duration.ofNanos(now - firstSeen.computeIfAbsent(obstacle.remedy(), any -> now))
+            if (now.minus(firstSeen.computeIfAbsent(obstacle.remedy(), any -> now))
                             .compareTo(obstacle.grace())
                     >= 0) {
-                throw new UserError(
-                        Exit.STALLED,
-                        why + "\nTo fix it: " + Sentences.visible(obstacle.remedy())
-                                + "\nThen run this again. Finished steps are kept.");
+                throw UserError.stalled(why + "\nTo fix it: " + Sentences.visible(obstacle.remedy())
+                        + "\nThen run this again. Finished steps are kept.");
             }
-            if (now - start > limit.toNanos()) {
-                throw new UserError(
-                        Exit.STALLED,
-                        "not ready after " + limit.toSeconds() + " s: " + why
-                                + "\nCorrect that, or just wait, and run this again. Finished steps are kept.");
+            if (!poller.again()) {
+                throw UserError.stalled("not ready after " + limit.toSeconds() + " s: " + why
+                        + "\nCorrect that, or just wait, and run this again. Finished steps are kept.");
             }
-            if (now - since > QUIET.toNanos() && !why.equals(shown)) {
+            if (now.minus(since).compareTo(QUIET) > 0 && !why.equals(shown)) {
                 shown = why;
                 line("wait", obstacle.why());
             }
-            Pause.of(POLL);
         }
     }
 }

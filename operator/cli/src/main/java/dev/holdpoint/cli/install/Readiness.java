@@ -1,23 +1,25 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.doctor.SettingsProblem;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
-import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.settings.SettingsReferences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Says what an installation still lacks. Each method returns empty once its part is ready. */
-final class Readiness {
+record Readiness(KubernetesClient client) {
     /** The operator checks the settings every few seconds, and may have seen only some of the new ones. */
     private static final Duration RECHECK = Duration.ofSeconds(10);
 
@@ -26,12 +28,6 @@ final class Readiness {
 
     /** The canary's first probe can come before the API server has loaded the policies. It probes every minute. */
     private static final Duration NEXT_PROBES = Duration.ofSeconds(150);
-
-    private final KubernetesClient client;
-
-    Readiness(KubernetesClient client) {
-        this.client = client;
-    }
 
     Optional<Obstacle> crds() {
         return FolderSettings.KINDS.stream()
@@ -42,19 +38,13 @@ final class Readiness {
     }
 
     private boolean isEstablished(String name) {
-        var crd = KubeFailure.of(
-                "read the CRD " + name,
-                () -> client.apiextensions()
-                        .v1()
-                        .customResourceDefinitions()
-                        .withName(name)
-                        .get());
-        return crd != null
-                && crd.getStatus() != null
-                && crd.getStatus().getConditions() != null
-                && crd.getStatus().getConditions().stream()
-                        .anyMatch(it -> it.getType().equals("Established")
-                                && it.getStatus().equals("True"));
+        return ClusterObjects.find(client, CustomResourceDefinition.class, name)
+                .map(CustomResourceDefinition::getStatus)
+                .map(status -> status.getConditions())
+                .orElse(List.of())
+                .stream()
+                .anyMatch(it ->
+                        it.getType().equals("Established") && it.getStatus().equals("True"));
     }
 
     /** Waits until the settings are accepted and each stack has its StackState. Neither depends on the canary. */

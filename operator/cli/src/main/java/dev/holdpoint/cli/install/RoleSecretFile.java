@@ -1,9 +1,9 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.approval.SshPublicKey;
@@ -35,11 +35,11 @@ final class RoleSecretFile {
     private final Path file;
     private final Map<String, Secret> prepared = new LinkedHashMap<>();
 
-    RoleSecretFile(KubernetesClient client, Path file, SettingsInput input) {
+    RoleSecretFile(KubernetesClient client, Path file) {
         this.client = client;
         this.file = file;
         if (Files.exists(file)) {
-            ManifestFile.read(file, input.text(file), List.of("Secret"), Namespaces.SYSTEM, Namespaces.CONSOLE)
+            ManifestFile.read(file, SettingsReader.text(file), List.of("Secret"), Namespaces.SYSTEM, Namespaces.CONSOLE)
                     .forEach(secret -> prepared.put(secret.getMetadata().getName(), (Secret) secret));
         }
     }
@@ -54,8 +54,7 @@ final class RoleSecretFile {
             Optional.ofNullable(prepared.get(role + "-signing"))
                     .filter(secret -> !belongs(role, data(secret), values, repositories))
                     .ifPresent(secret -> {
-                        throw new UserError(
-                                Exit.BAD_INPUT,
+                        throw UserError.badInput(
                                 "the keys of the " + role + " in " + file
                                         + " are not those that the folder's values and repository"
                                         + " name. They are from another `holdpoint init`; name the right folder with --secrets.");
@@ -67,19 +66,16 @@ final class RoleSecretFile {
         for (String name : NAMES) {
             Secret found = find(name);
             if (found == null && !prepared.containsKey(name)) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
+                throw UserError.badInput(
                         "the Secret " + name + " is neither in the cluster nor in " + file
                                 + ". `holdpoint init` wrote that"
                                 + " file on the machine where it ran; install from there, or name its folder with --secrets. If an earlier"
                                 + " installation deleted it, see docs/operate/disaster-recovery.md, or docs/install/install.md, \"Start again\".");
             }
             if (found != null && isKey(name) && prepared.containsKey(name) && !contains(found, prepared.get(name))) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        "the Secret " + name + " in the cluster has other keys than " + file
-                                + ". Keys are never replaced;"
-                                + " move the file away to keep the cluster's, or see docs/security/keys.md to rotate them.");
+                throw UserError.badInput("the Secret " + name + " in the cluster has other keys than " + file
+                        + ". Keys are never replaced;"
+                        + " move the file away to keep the cluster's, or see docs/security/keys.md to rotate them.");
             }
         }
     }
@@ -122,8 +118,7 @@ final class RoleSecretFile {
             return List.of();
         }
         if (!mayRead()) {
-            throw new UserError(
-                    Exit.STALLED,
+            throw UserError.stalled(
                     "the chart is installed, but you may not manage Secrets. Have an administrator run `kubectl create -f "
                             + file + "`, delete that file, and run this again.");
         }
@@ -144,8 +139,7 @@ final class RoleSecretFile {
         try {
             return Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw new UserError(
-                    Exit.STALLED, "Holdpoint is installed, but " + file + " cannot be deleted; delete it yourself");
+            throw UserError.stalled("Holdpoint is installed, but " + file + " cannot be deleted; delete it yourself");
         }
     }
 
@@ -181,11 +175,7 @@ final class RoleSecretFile {
     }
 
     private Secret find(String name) {
-        return KubeFailure.of(
-                "read the Secret " + name,
-                () -> client.secrets()
-                        .inNamespace(name.equals("console-git") ? Namespaces.CONSOLE : Namespaces.SYSTEM)
-                        .withName(name)
-                        .get());
+        String namespace = name.equals("console-git") ? Namespaces.CONSOLE : Namespaces.SYSTEM;
+        return ClusterObjects.secret(client, namespace, name).orElse(null);
     }
 }

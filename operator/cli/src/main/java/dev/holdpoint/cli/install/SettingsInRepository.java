@@ -6,9 +6,9 @@ import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.PullRequestName;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.cli.ledger.CloneOptions;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.core.digest.Sha256;
@@ -22,7 +22,8 @@ final class SettingsInRepository {
     private SettingsInRepository() {}
 
     /** Leaves a repository alone while all its stacks observe. A failure is only a warning, because the settings are in force. */
-    static void propose(FolderSettings settings, InstallFolder folder, Sha256 pin, Dialog dialog, ProgressLog log) {
+    static void propose(
+            FolderSettings settings, InstallFolder folder, Sha256 pin, UserTerminal terminal, ProgressLog log) {
         for (ChangeRepository repository : settings.all(ChangeRepository.class)) {
             RepositorySpec spec = repository.getSpec();
             if (spec.settingsPath == null
@@ -38,14 +39,14 @@ final class SettingsInRepository {
                     + ShellWord.of(folder.root().toAbsolutePath().normalize());
             try {
                 new CloneOptions()
-                        .remote(dialog.user())
-                        .filter(it -> ChangeResolver.of(it, dialog.spec())
+                        .remote(terminal.user())
+                        .filter(it -> ChangeResolver.of(it, terminal)
                                 .isCloneOf(PullRequestName.normalized(spec.url.replaceFirst("^\\w+://", ""))))
                         .ifPresentOrElse(
                                 remote -> {
                                     try (PullRequestRoute route = new PullRequestRoute(
-                                            new LedgerSettings(remote, dialog, Optional.of(pin)),
-                                            dialog,
+                                            new LedgerSettings(remote, terminal, Optional.of(pin)),
+                                            terminal,
                                             Duration.ZERO)) {
                                         log.ok(route.catchUp(folder.settings()));
                                     }

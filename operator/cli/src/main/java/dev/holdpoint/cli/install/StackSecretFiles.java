@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.KubeFailure;
@@ -42,16 +41,14 @@ final class StackSecretFiles {
                     continue;
                 }
                 if (!key.matches("[-.\\w]+") || !Files.isRegularFile(file)) {
-                    throw new UserError(
-                            Exit.BAD_INPUT,
+                    throw UserError.badInput(
                             file
                                     + " must be a file whose name has only letters, digits, '-', '_' and '.'; rename or remove it");
                 }
                 values.put(key, Base64.getEncoder().encodeToString(Files.readAllBytes(file)));
             }
         } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "cannot read " + e.getMessage() + "; check the permissions of " + folder);
+            throw UserError.badInput("cannot read " + e.getMessage() + "; check the permissions of " + folder);
         }
     }
 
@@ -122,10 +119,8 @@ final class StackSecretFiles {
             try {
                 Files.deleteIfExists(folder.resolve(key));
             } catch (IOException e) {
-                throw new UserError(
-                        Exit.STALLED,
-                        "Holdpoint is installed, but " + folder.resolve(key)
-                                + " cannot be deleted; delete it yourself");
+                throw UserError.stalled("Holdpoint is installed, but " + folder.resolve(key)
+                        + " cannot be deleted; delete it yourself");
             }
         }
         if (!inCluster.isEmpty()) {

@@ -2,7 +2,7 @@ package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.host.Programs;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.review.text.ImportCommandLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +14,10 @@ import java.util.Optional;
  * @param file the local state file, if {@code init} found one on this machine
  */
 record StateToImport(InfrastructureStack stack, Optional<Path> file) {
-
-    static Optional<StateToImport> of(InfrastructureStack stack, PrivateFolder local, SettingsInput input) {
+    static Optional<StateToImport> of(InfrastructureStack stack, PrivateFolder local) {
         Optional<Path> file = Optional.of(local.statePointer(stack.getMetadata().getName()))
                 .filter(Files::exists)
-                .flatMap(pointer -> input.text(pointer)
+                .flatMap(pointer -> SettingsReader.text(pointer)
                         .lines()
                         .filter(line -> !line.isBlank())
                         .findFirst())

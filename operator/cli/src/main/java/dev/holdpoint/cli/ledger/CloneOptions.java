@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.ledger;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
@@ -35,19 +34,10 @@ public final class CloneOptions {
     public void fetchLedger(String otherwise) {
         // A pattern, so that a missing branch is not an error of the fetch.
         GitWork.Result fetched = local().git()
-                .attempt(
-                        "fetch",
-                        "--quiet",
-                        "--no-tags",
-                        "--",
-                        remote,
-                        "+" + LedgerFolder.BRANCH + "*:refs/remotes/" + remote + "/holdpoint-ledger*");
+                .fetch(remote, "+" + LedgerFolder.BRANCH + "*:refs/remotes/" + remote + "/holdpoint-ledger*");
         if (fetched.exit() != 0) {
-            throw new UserError(
-                    Exit.UNAVAILABLE,
-                    "cannot fetch the ledger from " + Sentences.visible(remote) + " ("
-                            + Sentences.visible(
-                                    fetched.said().lines().findFirst().orElse("")) + "). " + otherwise);
+            throw UserError.unavailable("cannot fetch the ledger from " + Sentences.visible(remote) + " ("
+                    + Sentences.visible(fetched.said().lines().findFirst().orElse("")) + "). " + otherwise);
         }
     }
 
@@ -59,9 +49,8 @@ public final class CloneOptions {
     public History ledger(Optional<Sha256> root) {
         Clone clone = local();
         String commit = clone.ledger(remote)
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        "the clone in " + clone.folder() + " has no branch holdpoint-ledger."
+                .orElseThrow(
+                        () -> UserError.badInput("the clone in " + clone.folder() + " has no branch holdpoint-ledger."
                                 + " Use a clone of the repository for which Holdpoint is installed."));
         return FetchedLedger.verified(clone, commit, root).history();
     }
@@ -75,15 +64,14 @@ public final class CloneOptions {
                                         .normalize(),
                                 user.environment()),
                         remote))
-                .filter(it -> it.git().attempt("remote", "get-url", remote).exit() == 0);
+                .filter(it -> it.git().succeeds("remote", "get-url", remote));
     }
 
     private Clone local() {
         Clone clone = new Clone(
                 (folder == null ? Path.of(".") : folder).toAbsolutePath().normalize());
-        if (clone.git().attempt("rev-parse", "--git-dir").exit() != 0) {
-            throw new UserError(
-                    Exit.BAD_INPUT, clone.folder() + " is not a clone. Go to yours, or name it with --repo.");
+        if (!clone.git().succeeds("rev-parse", "--git-dir")) {
+            throw UserError.badInput(clone.folder() + " is not a clone. Go to yours, or name it with --repo.");
         }
         return clone;
     }

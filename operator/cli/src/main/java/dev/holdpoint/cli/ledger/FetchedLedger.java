@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.ledger;
 
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.Clone;
@@ -22,7 +21,6 @@ import java.util.function.BiFunction;
 
 /** Fetches a repository's ledger with the user's own Git login, and verifies it as {@code holdpoint verify} does. */
 public final class FetchedLedger {
-
     private FetchedLedger() {}
 
     /**
@@ -51,13 +49,11 @@ public final class FetchedLedger {
             git.run("init", "--quiet", "--bare");
             // A pattern, so that a missing branch is not an error of the fetch.
             String refs = branch + "*";
-            GitWork.Result fetched = git.attempt("fetch", "--quiet", "--no-tags", "--", url, refs + ":" + refs);
+            GitWork.Result fetched = git.fetch(url, refs + ":" + refs);
             if (fetched.exit() != 0) {
-                throw new UserError(
-                        Exit.UNAVAILABLE,
-                        "cannot fetch the ledger of " + repository.url + " with your Git login ("
-                                + fetched.said().lines().findFirst().orElse("")
-                                + "). If you reach the repository by another URL, pass --git-url.");
+                throw UserError.unavailable("cannot fetch the ledger of " + repository.url + " with your Git login ("
+                        + fetched.said().lines().findFirst().orElse("")
+                        + "). If you reach the repository by another URL, pass --git-url.");
             }
             Clone clone = new Clone(folder.path());
             return clone.commit(branch).map(commit -> read.apply(clone, commit));
@@ -93,10 +89,8 @@ public final class FetchedLedger {
     }
 
     private static UserError broken(String where, String why) {
-        return new UserError(
-                Exit.REFUSED,
-                "the ledger does not verify at " + where + ": " + why
-                        + ". Check that the folder or fingerprint belongs to this"
-                        + " repository, and compare the branch holdpoint-ledger with an older clone.");
+        return UserError.refused("the ledger does not verify at " + where + ": " + why
+                + ". Check that the folder or fingerprint belongs to this"
+                + " repository, and compare the branch holdpoint-ledger with an older clone.");
     }
 }

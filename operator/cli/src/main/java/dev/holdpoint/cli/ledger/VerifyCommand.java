@@ -1,38 +1,32 @@
 package dev.holdpoint.cli.ledger;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.LedgerInClone;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.settings.audit.ApprovalProof;
 import dev.holdpoint.settings.audit.DecisionAudit;
 import dev.holdpoint.settings.audit.LedgerProof;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code verify}: the ledger and every decision in it, offline, from a clone. */
 @Command(
-        mixinStandardHelpOptions = true,
         description = {
             "Verifies the ledger in a clone and every decision in it, without a cluster: links, signatures, settings,",
             "votes, quorums. Exit 0 if all are valid, 4 if not, 6 if no pinned fingerprint anchors the ledger."
         })
-public final class VerifyCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class VerifyCommand extends CliCommand {
     @Option(names = "--repo", paramLabel = "DIR", description = "a clone (default: this folder)")
     private Path folder = Path.of(".");
 
@@ -84,13 +78,12 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        SettingsInput input = new SettingsInput(spec);
-        Optional<Sha256> pinned = input.digest("--root", root);
-        Optional<Sha256> noted = input.digest("--head", head);
+    protected int run() {
+        Optional<Sha256> pinned = SettingsReader.digest("--root", root);
+        Optional<Sha256> noted = SettingsReader.digest("--head", head);
         Clone clone = new Clone(folder);
         String commit = clone.ledger(remote)
-                .orElseThrow(() -> input.wrong("there is no branch holdpoint-ledger in " + folder
+                .orElseThrow(() -> UserError.badInput("there is no branch holdpoint-ledger in " + folder
                         + "; fetch it: git fetch " + remote + " holdpoint-ledger"));
         try {
             return switch (new LedgerInClone(clone, commit).prove(new LedgerProof(pinned), noted)) {
@@ -103,17 +96,11 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     private int broken(String file, String why) {
-        if (results.areJson()) {
-            results.print(new Answer(Answer.FORMAT, "broken", null, null, file, why, null, null));
-        } else {
-            out().println("BROKEN at " + file + ": " + why);
-            out().flush();
-        }
+        results.print(
+                terminal,
+                new Answer(Answer.FORMAT, "broken", null, null, file, why, null, null),
+                any -> terminal.say("BROKEN at " + file + ": " + why));
         return Exit.REFUSED;
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
     }
 
     private int sound(LedgerProof.Result.Sound sound, Optional<Sha256> pinned, Optional<Sha256> noted) {
@@ -128,7 +115,7 @@ public final class VerifyCommand implements Callable<Integer> {
         List<LedgerGap> gaps = sound.history().gaps().reversed();
         boolean anchored = pinned.isPresent() || noted.isPresent();
         if (results.areJson()) {
-            results.print(new Answer(
+            terminal.json(new Answer(
                     Answer.FORMAT,
                     anchored ? "sound" : "unanchored",
                     (long) sound.history().proven().size(),
@@ -141,7 +128,7 @@ public final class VerifyCommand implements Callable<Integer> {
             List<ApprovalProof> approvals = ApprovalProof.of(sound.history());
             witnessed(approvals);
             kept(approvals);
-            gaps.forEach(gap -> out().println("GAP: " + gap.words() + "."));
+            gaps.forEach(gap -> terminal.say("GAP: " + gap.words() + "."));
             conclude(sound, pinned, noted);
         }
         return anchored ? Exit.DONE : Exit.STALLED;
@@ -149,10 +136,10 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private void rows(LedgerProof.Result.Sound sound, List<DecisionAudit.Objection> objections) {
         for (Proven proven : sound.history().proven()) {
-            out().println(LedgerTable.row(proven));
+            terminal.say(LedgerTable.row(proven));
             objections.stream()
                     .filter(objection -> objection.entry() == proven.entry().number())
-                    .forEach(objection -> out().println("       DOES NOT HOLD: " + objection.why()));
+                    .forEach(objection -> terminal.say("       DOES NOT HOLD: " + objection.why()));
         }
     }
 
@@ -161,7 +148,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 .filter(it -> it.proof().equals(ApprovalProof.WITNESSED))
                 .count();
         if (witnessed > 0) {
-            out().println("Approvals: " + (approvals.size() - witnessed) + " signed by the person, " + witnessed
+            terminal.say("Approvals: " + (approvals.size() - witnessed) + " signed by the person, " + witnessed
                     + " given on the forge and proven only by the attestor's signature.");
         }
     }
@@ -169,9 +156,9 @@ public final class VerifyCommand implements Callable<Integer> {
     private void kept(List<ApprovalProof> approvals) {
         long kept = approvals.stream().filter(it -> it.keptFrom() != null).count();
         if (kept > 0) {
-            out().println(
-                            "Approvals kept from an earlier round: " + kept
-                                    + ". The ledger has no plan files, so only the attestor's signature proves that both plans had the same effects.");
+            terminal.say(
+                    "Approvals kept from an earlier round: " + kept
+                            + ". The ledger has no plan files, so only the attestor's signature proves that both plans had the same effects.");
         }
     }
 
@@ -179,19 +166,17 @@ public final class VerifyCommand implements Callable<Integer> {
         String what = sound.history().proven().size() + " entries, head "
                 + sound.history().head();
         if (pinned.isEmpty() && noted.isEmpty()) {
-            out().println("UNANCHORED: every link and decision in " + what
+            terminal.say("UNANCHORED: every link and decision in " + what
                     + " holds, but nothing from outside says that this is the ledger: give --root and --head");
-            out().flush();
             return;
         }
-        out().println("SOUND: " + what);
+        terminal.say("SOUND: " + what);
         if (noted.isEmpty()) {
-            out().println(
-                            "  anchored at its root only: that later entries were cut off would be seen with --head alone");
+            terminal.say(
+                    "  anchored at its root only: that later entries were cut off would be seen with --head alone");
         }
         if (pinned.isEmpty()) {
-            out().println("  anchored at the head only: who made the first roster is not compared; give --root");
+            terminal.say("  anchored at the head only: who made the first roster is not compared; give --root");
         }
-        out().flush();
     }
 }

@@ -1,43 +1,36 @@
 package dev.holdpoint.cli.ledger;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.Clone;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.approval.ApprovalStatement;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.StepResult;
 import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteVerifier;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code vote verify}: one signed vote, step by step, with only what is at hand. */
 @Command(
         name = "verify",
-        mixinStandardHelpOptions = true,
         description = {
             "Verifies one signed vote step by step. Steps that need the cluster are skipped.",
             "Exit 0 when no step fails, 4 when one does, 2 for bad input."
         })
-public final class VoteVerifyCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class VoteVerifyCommand extends CliCommand {
     @Option(names = "--roster", required = true, paramLabel = "FILE", description = "the ApproverRoster as YAML")
     private Path rosterFile;
 
@@ -83,56 +76,46 @@ public final class VoteVerifyCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        SettingsInput input = new SettingsInput(spec);
-        Roster roster = input.read(rosterFile, input.roster(rosterFile));
-        ApprovalStatement template = switch (ApprovalStatement.parse(input.bytes(templateFile))) {
-            case Parsed.Ok<ApprovalStatement>(var value) -> value;
-            case Parsed.Bad<ApprovalStatement>(var reason) -> throw input.wrong(templateFile + ": " + reason);
-        };
+    protected int run() {
+        Roster roster = SettingsReader.read(rosterFile);
+        ApprovalStatement template = ApprovalStatement.parse(SettingsReader.bytes(templateFile))
+                .orThrow(reason -> UserError.badInput(templateFile + ": " + reason));
         String ref = tag.startsWith("refs/") ? tag : "refs/tags/" + tag;
-        SignedTag found = new SignedTag(ref, raw(input, ref));
+        SignedTag found = new SignedTag(ref, raw(ref));
         VoteVerifier.Known known = new VoteVerifier.Known(
                 template, Optional.of(roster), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-        VoteVerifier.Inspection inspection = VoteVerifier.inspect(known, found, instant(input));
-        if (results.areJson()) {
-            results.print(Answer.of(inspection));
-        } else {
-            print(inspection);
-        }
+        VoteVerifier.Inspection inspection = VoteVerifier.inspect(known, found, instant());
+        results.print(terminal, Answer.of(inspection), any -> print(inspection));
         return inspection.finding().isEmpty() ? Exit.DONE : Exit.REFUSED;
     }
 
     private void print(VoteVerifier.Inspection inspection) {
-        PrintWriter out = spec.commandLine().getOut();
         for (StepResult step : inspection.steps()) {
-            out.printf(
-                    "%2d %-36s %-12s %s%n",
-                    step.step().number(), step.step().title(), word(step.status()), step.note());
+            terminal.say("%2d %-36s %-12s %s"
+                    .formatted(step.step().number(), step.step().title(), word(step.status()), step.note()));
         }
-        inspection.finding().ifPresent(finding -> out.println("this vote does not count; next: " + next(finding)));
-        out.flush();
+        inspection.finding().ifPresent(finding -> terminal.say("this vote does not count; next: " + next(finding)));
     }
 
     private static String next(VoteFinding finding) {
         return finding.nextActor().name().toLowerCase(Locale.ROOT);
     }
 
-    private byte[] raw(SettingsInput input, String ref) {
+    private byte[] raw(String ref) {
         try {
             return new Clone(repository)
                     .tag(ref)
-                    .orElseThrow(() -> input.wrong(repository + " has no annotated tag " + tag));
+                    .orElseThrow(() -> UserError.badInput(repository + " has no annotated tag " + tag));
         } catch (Clone.Odd e) {
-            throw input.wrong(e.file() + ": " + e.getMessage());
+            throw UserError.badInput(e.file() + ": " + e.getMessage());
         }
     }
 
-    private Instant instant(SettingsInput input) {
+    private Instant instant() {
         try {
             return at == null ? Instant.now() : Instant.parse(at);
         } catch (DateTimeException e) {
-            throw input.wrong("--at is written as in 2026-11-20T12:00:00Z");
+            throw UserError.badInput("--at is written as in 2026-11-20T12:00:00Z");
         }
     }
 

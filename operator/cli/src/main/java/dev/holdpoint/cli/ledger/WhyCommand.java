@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.ledger;
 
 import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.PullRequestName;
 import dev.holdpoint.cli.Results;
@@ -8,37 +9,26 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.LedgerInClone;
-import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.approval.ApprovalStatement;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.settings.audit.LedgerProof;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code why}: what a change is waiting for, from a clone, in one screen. */
-@Command(
-        mixinStandardHelpOptions = true,
-        description = "Shows what a change is waiting for, and who acts next. Needs a clone, but no cluster.")
-public final class WhyCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+@Command(description = "Shows what a change is waiting for, and who acts next. Needs a clone, but no cluster.")
+public final class WhyCommand extends CliCommand {
     @Parameters(paramLabel = "CHANGE", description = ChangeResolver.CHANGE)
     private String change;
 
@@ -51,11 +41,8 @@ public final class WhyCommand implements Callable<Integer> {
     @Option(names = "--remote", description = "the remote (default: ${DEFAULT-VALUE})")
     private String remote = "origin";
 
-    @Option(names = "--offline", description = "do not fetch")
-    private boolean offline;
-
-    @Option(names = "--root", paramLabel = "FINGERPRINT", description = "the pinned fingerprint of the first roster")
-    private String root;
+    @Mixin
+    private LedgerOptions ledger = new LedgerOptions();
 
     @Mixin
     private Results results = new Results();
@@ -80,18 +67,14 @@ public final class WhyCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, this::answer);
-    }
-
-    private int answer() {
-        SettingsInput input = new SettingsInput(spec);
-        Optional<Sha256> pinned = input.digest("--root", root);
+    protected int run() {
+        Optional<Sha256> pinned = ledger.pin();
         Clone clone = new Clone(folder);
-        if (clone.git().attempt("rev-parse", "--git-dir").exit() != 0) {
-            throw input.wrong(folder.toAbsolutePath().normalize() + " is no clone; go to yours, or name it by --repo");
+        if (!clone.git().succeeds("rev-parse", "--git-dir")) {
+            throw UserError.badInput(
+                    folder.toAbsolutePath().normalize() + " is no clone; go to yours, or name it by --repo");
         }
-        ChangeName name = offline ? offlineName() : fetch(clone);
+        ChangeName name = ledger.isOffline() ? offlineName() : fetch(clone);
         try {
             LedgerProof.Result proof = ledger(clone, pinned);
             if (proof instanceof LedgerProof.Result.Broken(var file, var why)) {
@@ -102,33 +85,30 @@ public final class WhyCommand implements Callable<Integer> {
                                 List.of(new Waiting.Line(Waiting.Kind.UNSATISFIED, broken)), Actor.PLATFORM.word()));
                 return Exit.STALLED;
             }
-            Optional<Waiting.Round> round = round(input, clone, name);
+            Optional<Waiting.Round> round = round(clone, name);
             say(
                     name,
                     new Waiting((LedgerProof.Result.Sound) proof)
                             .of(name.toString(), round, review(clone, name), Instant.now()));
             return Exit.DONE;
         } catch (Clone.Odd e) {
-            throw input.wrong(e.file() + ": " + e.getMessage());
+            throw UserError.badInput(e.file() + ": " + e.getMessage());
         }
     }
 
     private void say(ChangeName name, Waiting.Answer answer) {
         if (results.areJson()) {
-            results.print(Answer.of(name, answer));
+            terminal.json(Answer.of(name, answer));
             return;
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(name);
-        answer.lines().forEach(out::println);
-        out.println("next: " + answer.next());
-        out.flush();
+        terminal.say(name.toString());
+        terminal.print(answer.lines());
+        terminal.say("next: " + answer.next());
     }
 
     private ChangeName offlineName() {
         if (PullRequestName.parse(change).isPresent() && !PullRequestName.mayBeChangeName(change)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "only the remote knows a pull request's change; name the change, or leave out --offline");
         }
         return ChangeName.given(change);
@@ -136,17 +116,14 @@ public final class WhyCommand implements Callable<Integer> {
 
     /** Fetches each ref alone, because a change that has ended has no branch. */
     private ChangeName fetch(Clone clone) {
-        Predicate<String> fetch =
-                refs -> clone.git().attempt("fetch", "-q", remote, refs).exit() == 0;
+        Predicate<String> fetch = refs -> clone.git().succeeds("fetch", "-q", remote, refs);
         boolean any = fetch.test("+" + LedgerFolder.BRANCH + ":refs/remotes/" + remote + "/holdpoint-ledger");
-        ChangeName name = ChangeResolver.of(clone, remote, spec).openOrEnded(change);
+        ChangeName name = new ChangeResolver(clone, remote, terminal::note).openOrEnded(change);
         String tags = "refs/tags/" + name.branch() + "/*";
         any |= fetch.test("+refs/heads/" + name.branch() + ":refs/remotes/" + remote + "/" + name.branch());
         any |= fetch.test("+" + tags + ":" + tags);
         if (!any) {
-            spec.commandLine()
-                    .getErr()
-                    .println("nothing could be fetched from " + remote + "; this is what the clone has");
+            terminal.note("nothing could be fetched from " + remote + "; this is what the clone has");
         }
         return name;
     }
@@ -164,7 +141,7 @@ public final class WhyCommand implements Callable<Integer> {
         return commit.isEmpty() ? Optional.empty() : clone.file(commit.get(), name.folder() + "REVIEW.md");
     }
 
-    private Optional<Waiting.Round> round(SettingsInput input, Clone clone, ChangeName name) throws Clone.Odd {
+    private Optional<Waiting.Round> round(Clone clone, ChangeName name) throws Clone.Odd {
         Optional<String> commit = clone.commit("refs/remotes/" + remote + "/" + name.branch());
         if (commit.isEmpty()) {
             return Optional.empty();
@@ -174,11 +151,8 @@ public final class WhyCommand implements Callable<Integer> {
         if (text.isEmpty() || review.isEmpty()) {
             return Optional.empty();
         }
-        ApprovalStatement template = switch (ApprovalStatement.parse(text.get())) {
-            case Parsed.Ok<ApprovalStatement>(var value) -> value;
-            case Parsed.Bad<ApprovalStatement>(var reason) ->
-                throw input.wrong("APPROVE.txt of " + name + ": " + reason);
-        };
+        ApprovalStatement template = ApprovalStatement.parse(text.get())
+                .orThrow(reason -> UserError.badInput("APPROVE.txt of " + name + ": " + reason));
         return Optional.of(new Waiting.Round(template, review.get(), commit.get(), tags(clone, template)));
     }
 

@@ -2,13 +2,13 @@ package dev.holdpoint.cli.notifications;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.NotificationStatus;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,38 +28,24 @@ final class DeliveryCheck {
             description = "how long to wait for the test message (default: ${DEFAULT-VALUE})")
     private int timeout = 180;
 
-    int await(KubernetesClient client, String test, PrintWriter out) {
-        out.println(
+    int await(KubernetesClient client, String test, UserTerminal terminal) {
+        terminal.say(
                 "Waiting for the operator to send a test message. Kubernetes takes up to two minutes to pass it the Secret.");
-        out.flush();
-        long start = System.nanoTime();
-        Optional<NotificationStatus> result = result(client, test);
-        while (result.isEmpty()) {
-            if (Duration.ofNanos(System.nanoTime() - start).toSeconds() >= timeout) {
-                throw new UserError(
-                        Exit.UNAVAILABLE,
-                        "the operator has not tried to send the message within " + timeout
-                                + " s; check it with `holdpoint doctor`, then run `holdpoint notifications test`");
-            }
-            Pause.of(POLL);
-            result = result(client, test);
+        NotificationStatus result = new Poller(POLL, Duration.ofSeconds(timeout))
+                .find(() -> result(client, test))
+                .orElseThrow(() -> UserError.unavailable("the operator has not tried to send the message within "
+                        + timeout + " s; check it with `holdpoint doctor`, then run `holdpoint notifications test`"));
+        if (result.problem != null) {
+            throw UserError.stalled("the test message was not delivered: " + Sentences.visible(result.problem));
         }
-        if (result.get().problem != null) {
-            throw new UserError(
-                    Exit.STALLED, "the test message was not delivered: " + Sentences.visible(result.get().problem));
-        }
-        out.println("The webhook accepted the test message.");
-        out.flush();
+        terminal.say("The webhook accepted the test message.");
         return Exit.DONE;
     }
 
     private static Optional<NotificationStatus> result(KubernetesClient client, String test) {
-        List<ChangeRepository> repositories = KubeFailure.of(
-                "list the ChangeRepositories",
-                () -> client.resources(ChangeRepository.class).list().getItems());
+        List<ChangeRepository> repositories = ClusterObjects.all(client, ChangeRepository.class);
         if (repositories.isEmpty()) {
-            throw new UserError(
-                    Exit.STALLED,
+            throw UserError.stalled(
                     "there is no ChangeRepository on which the operator could report the result; finish the installation first");
         }
         return repositories.stream()

@@ -1,6 +1,6 @@
 package dev.holdpoint.cli.notifications;
 
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
@@ -27,8 +27,7 @@ record NotificationSecret(KubernetesClient client) {
 
     void requirePlainKeys() {
         if (read().getData().keySet().stream().anyMatch(key -> key.endsWith(ENCRYPTED))) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "this installation encrypts its credentials with a KMS; store " + NotificationTarget.URL + ENCRYPTED
                             + " in " + NAME
                             + " as docs/operate/notifications.md shows, then run `holdpoint notifications test`");
@@ -47,7 +46,7 @@ record NotificationSecret(KubernetesClient client) {
     String requestTest() {
         return withTest(data -> {
             if (!data.containsKey(NotificationTarget.URL) && !data.containsKey(NotificationTarget.URL + ENCRYPTED)) {
-                throw new UserError(Exit.BAD_INPUT, "notifications are off; run `holdpoint notifications on`");
+                throw UserError.badInput("notifications are off; run `holdpoint notifications on`");
             }
         });
     }
@@ -70,17 +69,9 @@ record NotificationSecret(KubernetesClient client) {
     }
 
     private Secret read() {
-        Secret secret = KubeFailure.of(
-                "read " + NAME,
-                () -> client.secrets()
-                        .inNamespace(Namespaces.SYSTEM)
-                        .withName(NotificationTarget.SECRET)
-                        .get());
-        if (secret == null) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    NAME + " does not exist; select the right cluster, or run `holdpoint install` first");
-        }
+        Secret secret = ClusterObjects.secret(client, Namespaces.SYSTEM, NotificationTarget.SECRET)
+                .orElseThrow(() -> UserError.badInput(
+                        NAME + " does not exist; select the right cluster, or run `holdpoint install` first"));
         return secret;
     }
 

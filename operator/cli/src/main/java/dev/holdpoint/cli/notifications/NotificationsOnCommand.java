@@ -1,10 +1,9 @@
 package dev.holdpoint.cli.notifications;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.init.Prompter;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.ports.notifications.NotificationTarget;
 import dev.holdpoint.settings.TextEncoding;
@@ -15,29 +14,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code notifications on}: stores the webhook in the operator's Secret, and tests it. */
 @Command(
         name = "on",
-        mixinStandardHelpOptions = true,
         description = {
             "Stores a webhook's URL in the operator's Secret, and has the operator send a test message. Asks for the URL,"
                     + " or reads it from standard input. Replaces all earlier notification settings.",
             DeliveryCheck.EXIT_CODES
         })
-final class NotificationsOnCommand implements Callable<Integer> {
+final class NotificationsOnCommand extends CliCommand {
     private static final int MAX_INPUT = 16 << 10;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -59,57 +50,51 @@ final class NotificationsOnCommand implements Callable<Integer> {
     private List<String> arguments = List.of();
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            if (!arguments.isEmpty()) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        "the webhook's URL is a secret, so it is not an argument; run this again without it, or use --url-file");
-            }
-            Map<String, String> keys = new HashMap<>();
+    protected int run() {
+        if (!arguments.isEmpty()) {
+            throw UserError.badInput(
+                    "the webhook's URL is a secret, so it is not an argument; run this again without it, or use --url-file");
+        }
+        Map<String, String> keys = new HashMap<>();
+        keys.put(
+                NotificationTarget.FORMAT,
+                valid("--format", NotificationTarget.Format.parse(format))
+                        .name()
+                        .toLowerCase(Locale.ROOT));
+        if (console != null) {
+            keys.put(NotificationTarget.CONSOLE, valid("--console-url", NotificationTarget.parseConsole(console)));
+        }
+        try (KubernetesClient client = cluster.client()) {
+            NotificationSecret secret = new NotificationSecret(client);
+            secret.requirePlainKeys();
             keys.put(
-                    NotificationTarget.FORMAT,
-                    valid("--format", NotificationTarget.Format.parse(format))
-                            .name()
-                            .toLowerCase(Locale.ROOT));
-            if (console != null) {
-                keys.put(NotificationTarget.CONSOLE, valid("--console-url", NotificationTarget.parseConsole(console)));
-            }
-            try (KubernetesClient client = cluster.client()) {
-                NotificationSecret secret = new NotificationSecret(client);
-                secret.requirePlainKeys();
-                keys.put(
-                        NotificationTarget.URL,
-                        valid("the webhook's URL", NotificationTarget.parseUrl(readUrl()))
-                                .toString());
-                String test = secret.replace(keys);
-                spec.commandLine().getOut().println("Stored in the Secret " + NotificationTarget.SECRET + ".");
-                return check.await(client, test, spec.commandLine().getOut());
-            }
-        });
+                    NotificationTarget.URL,
+                    valid("the webhook's URL", NotificationTarget.parseUrl(readUrl()))
+                            .toString());
+            String test = secret.replace(keys);
+            terminal.say("Stored in the Secret " + NotificationTarget.SECRET + ".");
+            return check.await(client, test, terminal);
+        }
     }
 
     private String readUrl() {
         if (urlFile != null) {
-            return new SettingsInput(spec).text(urlFile);
+            return SettingsReader.text(urlFile);
         }
-        return Prompter.ofConsole()
-                .map(prompter -> Objects.requireNonNullElse(prompter.secret("Webhook URL (not shown): "), ""))
-                .orElseGet(NotificationsOnCommand::standardInput);
+        return terminal.isInteractive()
+                ? terminal.secret("Webhook URL (not shown): ").orElse("")
+                : standardInput();
     }
 
     private static String standardInput() {
         try {
             return valid("standard input is not text:", TextEncoding.decode(System.in.readNBytes(MAX_INPUT)));
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read standard input; use --url-file");
+            throw UserError.badInput("cannot read standard input; use --url-file");
         }
     }
 
     private static <T> T valid(String place, Parsed<T> parsed) {
-        return switch (parsed) {
-            case Parsed.Ok<T>(var value) -> value;
-            case Parsed.Bad<T>(var reason) -> throw new UserError(Exit.BAD_INPUT, place + " " + reason);
-        };
+        return parsed.orThrow(reason -> UserError.badInput(place + " " + reason));
     }
 }

@@ -3,7 +3,6 @@ package dev.holdpoint.cli.propose;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.kubernetes.KubeFailure;
@@ -37,13 +36,11 @@ record CredentialCheck(KubernetesClient client, Consumer<String> warnings) {
         List<EditFinding> found =
                 new AddedCredentials(contents.keySet(), path -> tree.contentAt(base, path), contents::get).refusals();
         if (!found.isEmpty() && refuses(stack)) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    "the edits contain a credential, so no change was opened:"
-                            + found.stream()
-                                    .map(it -> "\n  " + it.rule() + ": " + it.path() + ": " + it.saw())
-                                    .collect(Collectors.joining())
-                            + "\n" + found.getFirst().remedy());
+            throw UserError.refused("the edits contain a credential, so no change was opened:"
+                    + found.stream()
+                            .map(it -> "\n  " + it.rule() + ": " + it.path() + ": " + it.saw())
+                            .collect(Collectors.joining())
+                    + "\n" + found.getFirst().remedy());
         }
         found.forEach(it -> warnings.accept(it.path() + " seems to contain a credential. If it is real, revoke it."));
     }

@@ -5,7 +5,6 @@ import dev.holdpoint.api.DeclaredIntent;
 import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.FileEditSpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.review.text.Sentences;
 import java.nio.ByteBuffer;
@@ -58,10 +57,8 @@ final class Proposal {
     }
 
     static UserError tooLarge() {
-        return new UserError(
-                Exit.BAD_INPUT,
-                "the edits are more than " + MOST_FILES + " files or " + (MOST_BYTES >> 10)
-                        + " KiB; propose them in parts, or push a branch and open a pull request");
+        return UserError.badInput("the edits are more than " + MOST_FILES + " files or " + (MOST_BYTES >> 10)
+                + " KiB; propose them in parts, or push a branch and open a pull request");
     }
 
     /** @param expected each as {@code EFFECT[:TYPE]=COUNT} */
@@ -77,11 +74,9 @@ final class Proposal {
         effect.effect = Stream.of(EffectName.values())
                 .filter(name -> parts.matches() && name.name().equalsIgnoreCase(parts.group(1)))
                 .findFirst()
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        "--expect " + Sentences.visible(text)
-                                + ": write EFFECT=COUNT or EFFECT:TYPE=COUNT, with one of "
-                                + List.of(EffectName.values()).toString().toLowerCase(Locale.ROOT)));
+                .orElseThrow(() -> UserError.badInput("--expect " + Sentences.visible(text)
+                        + ": write EFFECT=COUNT or EFFECT:TYPE=COUNT, with one of "
+                        + List.of(EffectName.values()).toString().toLowerCase(Locale.ROOT)));
         effect.type = parts.group(2);
         effect.atMost = Integer.valueOf(parts.group(3));
         return effect;

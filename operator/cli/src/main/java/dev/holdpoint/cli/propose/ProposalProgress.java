@@ -3,10 +3,9 @@ package dev.holdpoint.cli.propose;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeState;
-import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
-import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import java.time.Duration;
 import java.util.Objects;
@@ -26,17 +25,7 @@ final class ProposalProgress {
 
     /** Returns the change as it is then, or after the time limit. */
     InfrastructureChange follow(InfrastructureChange opened, Duration limit) {
-        long end = System.nanoTime() + limit.toNanos();
-        String namespace = opened.getMetadata().getNamespace();
-        String name = opened.getMetadata().getName();
-        InfrastructureChange change = opened;
-        while (!isSettled(change) && System.nanoTime() < end) {
-            Pause.of(POLL);
-            change = cluster.change(namespace, name)
-                    .orElseThrow(
-                            () -> new UserError(Exit.REFUSED, "the change " + namespace + "/" + name + " was deleted"));
-        }
-        return change;
+        return new Poller(POLL, limit).follow(opened, it -> ChangeFinder.reread(cluster, it), this::isSettled);
     }
 
     private boolean isSettled(InfrastructureChange change) {

@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.propose;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.change.PlanScope;
 import java.nio.file.Path;
@@ -29,14 +28,13 @@ public record ProposalRequest(
     /** Combines the options of a repair, and refuses those that no plan can have. */
     public static PlanScope scopeOf(List<String> targets, boolean refreshOnly, boolean noRefresh) {
         if (refreshOnly && noRefresh) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "a plan cannot both only refresh and skip the refresh; leave one option out");
+            throw UserError.badInput("a plan cannot both only refresh and skip the refresh; leave one option out");
         }
         PlanScope scope = new PlanScope(
                 targets,
                 refreshOnly ? PlanScope.Refresh.ONLY : noRefresh ? PlanScope.Refresh.SKIP : PlanScope.Refresh.NORMAL);
         scope.findings().stream().findFirst().ifPresent(wrong -> {
-            throw new UserError(Exit.BAD_INPUT, wrong.path() + " " + wrong.saw() + " " + wrong.remedy());
+            throw UserError.badInput(wrong.path() + " " + wrong.saw() + " " + wrong.remedy());
         });
         return scope;
     }

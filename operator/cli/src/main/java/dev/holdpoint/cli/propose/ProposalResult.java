@@ -8,7 +8,6 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.review.text.ApproverCommand;
-import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;
 import java.util.Locale;
@@ -95,7 +94,6 @@ record ProposalResult(
                                         Stream.ofNullable(approverCommand)
                                                 .flatMap(it -> ApproverCommand.lines(it).stream()))
                                 .filter(line -> !line.isEmpty()))
-                .flatMap(Function.identity())
-                .map(Sentences::visible);
+                .flatMap(Function.identity());
     }
 }

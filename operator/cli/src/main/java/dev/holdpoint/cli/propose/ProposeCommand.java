@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeState;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.PlanDiffs;
@@ -11,32 +12,24 @@ import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
-import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code propose}: opens a change with the edits of a checkout. */
 @Command(
         name = "propose",
-        mixinStandardHelpOptions = true,
         description = {
             "Opens a change with the edits of a checkout, committed or not, and prints its plan's diff and its pull request."
                     + " Run again on the same branch, it replaces that change with the current edits.",
             "Exit 0 when the change is open; 2 for bad input; 4 when it is refused; 6 when an administrator must act."
         })
-public final class ProposeCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class ProposeCommand extends CliCommand {
     @Mixin
     private ClusterOptions options = new ClusterOptions();
 
@@ -127,38 +120,35 @@ public final class ProposeCommand implements Callable<Integer> {
     private int wait = 600;
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            ProposalRequest request = new ProposalRequest(
-                    folder,
-                    title,
-                    reason,
-                    stackName,
-                    expected,
-                    replace,
-                    ProposalRequest.scopeOf(targets, refreshOnly, noRefresh),
-                    reapply || refreshOnly,
-                    base,
-                    separate,
-                    !noScan,
-                    draft);
-            try (KubernetesClient client = options.in(folder).client()) {
-                Proposer.Opened opened = supersedes == null
-                        ? new Proposer(client, namespace, request, this::say, this::warn).open()
-                        : revise(client, request);
-                return report(
-                        new ProposalProgress(new StateClient(client), opened.onForge())
-                                .follow(opened.change(), Duration.ofSeconds(wait)),
-                        opened.leftOut(),
-                        new PlanDiffs(new StateClient(client)));
-            }
-        });
+    protected int run() {
+        ProposalRequest request = new ProposalRequest(
+                folder,
+                title,
+                reason,
+                stackName,
+                expected,
+                replace,
+                ProposalRequest.scopeOf(targets, refreshOnly, noRefresh),
+                reapply || refreshOnly,
+                base,
+                separate,
+                !noScan,
+                draft);
+        try (KubernetesClient client = options.in(folder).client()) {
+            Proposer.Opened opened = supersedes == null
+                    ? new Proposer(client, namespace, request, this::say, this::warn).open()
+                    : revise(client, request);
+            return report(
+                    new ProposalProgress(new StateClient(client), opened.onForge())
+                            .follow(opened.change(), Duration.ofSeconds(wait)),
+                    opened.leftOut(),
+                    new PlanDiffs(new StateClient(client)));
+        }
     }
 
     private Proposer.Opened revise(KubernetesClient client, ProposalRequest request) {
         if (separate || reapply || stackName != null) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "a revision has the stack of the change that it supersedes; leave out --new, --reapply and --stack");
         }
         InfrastructureChange earlier = new ChangeFinder(client, namespace).find(supersedes);
@@ -167,14 +157,13 @@ public final class ProposeCommand implements Callable<Integer> {
     }
 
     private void warn(String line) {
-        spec.commandLine().getErr().println("warning: " + line);
-        spec.commandLine().getErr().flush();
+        terminal.note("warning: " + line);
     }
 
     private int report(InfrastructureChange change, List<String> leftOut, PlanDiffs diffs) {
         ProposalResult result = ProposalResult.of(change, leftOut, diffs.of(change));
         if (results.areJson()) {
-            results.print(result);
+            terminal.json(result);
         }
         result.lines().forEach(this::say);
         // A split change stays in its phase when one of its stacks is refused.
@@ -183,12 +172,10 @@ public final class ProposeCommand implements Callable<Integer> {
                 && change.getStatus().members != null
                 && !result.findings().isEmpty();
         if (!ChangeState.isOpen(change) || refusedInPart) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     result.change() + " is " + (refusedInPart ? "refused for a stack" : result.phase()) + "."
                             + ChangeState.reasons(change)
-                            + DeclaringCommand.of(
-                                            spec.commandLine().getParseResult().originalArgs(), result.findings())
+                            + DeclaringCommand.of(parsed().originalArgs(), result.findings())
                                     .map(line -> "\nIf all of that is intended, run:\n  " + line)
                                     .orElse(""));
         }
@@ -199,8 +186,7 @@ public final class ProposeCommand implements Callable<Integer> {
 
     private void say(String line) {
         if (!results.areJson()) {
-            spec.commandLine().getOut().println(Sentences.visible(line));
-            spec.commandLine().getOut().flush();
+            terminal.say(line);
         }
     }
 }

@@ -12,7 +12,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.check.StackCheckout;
@@ -22,7 +22,6 @@ import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.review.text.Sentences;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -99,12 +98,10 @@ public final class Proposer {
 
     private InfrastructureChange repeated(ChangeSpec asked, InfrastructureChange open) {
         if (!asksTheSame(asked, open)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "your change " + ChangeName.of(open)
-                            + " has this title, and other edits or options. Revise that change"
-                            + (open.getSpec().stillDraft() ? " or mark it ready" : "")
-                            + ", or give another --title for a separate one");
+            throw UserError.badInput("your change " + ChangeName.of(open)
+                    + " has this title, and other edits or options. Revise that change"
+                    + (open.getSpec().stillDraft() ? " or mark it ready" : "")
+                    + ", or give another --title for a separate one");
         }
         progress.accept("This change was already open.");
         return open;
@@ -165,8 +162,7 @@ public final class Proposer {
         String name = earlier.getMetadata().getName();
         PullRequestSource pull = earlier.getSpec().source.pullRequest;
         if (pull != null) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     pull.parent == null
                             ? name + " comes from the branch of pull request " + pull.number
                                     + "; push to that branch to revise it"
@@ -174,13 +170,11 @@ public final class Proposer {
                                     + "; revise that change");
         }
         if (!earlier.getSpec().requester.equals(cluster.user())) {
-            throw new UserError(Exit.BAD_INPUT, name + " belongs to another requester; propose a change of your own");
+            throw UserError.badInput(name + " belongs to another requester; propose a change of your own");
         }
         if (!isRevisable(earlier)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    name
-                            + " is withdrawn, being applied, merged or over, so it cannot be revised; propose a new change");
+            throw UserError.badInput(name
+                    + " is withdrawn, being applied, merged or over, so it cannot be revised; propose a new change");
         }
         String stack = earlier.getSpec().stacks.getFirst();
         return Boolean.TRUE.equals(earlier.getSpec().source.reapply)
@@ -194,11 +188,13 @@ public final class Proposer {
 
     private Opened reapply(String stack, Optional<InfrastructureChange> revised) {
         if (stack == null || request.base() != null) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     (onlyRefreshes() ? "--refresh-only" : "--reapply") + " needs --stack NAME, and takes no --base");
         }
-        Reapply asked = Reapply.of(stack, list(InfrastructureStack.class), list(ChangeRepository.class));
+        Reapply asked = Reapply.of(
+                stack,
+                ClusterObjects.all(client, InfrastructureStack.class),
+                ClusterObjects.all(client, ChangeRepository.class));
         InfrastructureChange change = create(
                 asked.spec(cluster.user(), request.replace(), request.expected()),
                 request.title() == null && revised.isEmpty()
@@ -214,8 +210,9 @@ public final class Proposer {
         String base = request.base();
         List<String> replace = request.replace();
         List<String> expected = request.expected();
-        StackChoice.Origin origin = StackChoice.origin(list(ChangeRepository.class), tree.remotes());
-        List<InfrastructureStack> stacks = list(InfrastructureStack.class).stream()
+        StackChoice.Origin origin =
+                StackChoice.origin(ClusterObjects.all(client, ChangeRepository.class), tree.remotes());
+        List<InfrastructureStack> stacks = ClusterObjects.all(client, InfrastructureStack.class).stream()
                 .filter(stack -> stack.getSpec()
                                 .repository
                                 .equals(origin.repository().getMetadata().getName())
@@ -253,10 +250,8 @@ public final class Proposer {
         String name = stack.getMetadata().getName();
         List<String> paths = StackChoice.editable(chosen, stacks, tree.root(), edited);
         if (paths.isEmpty() && replace.isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "no edited file is in the folders of the stack " + name + ": "
-                            + StackChoice.scope(stack).folders());
+            throw UserError.badInput("no edited file is in the folders of the stack " + name + ": "
+                    + StackChoice.scope(stack).folders());
         }
         List<FileEditSpec> files = Proposal.files(tree, edits.operations(), paths);
         credentials.edits(files, tree, from, stack.getSpec());
@@ -300,21 +295,13 @@ public final class Proposer {
         return new Opened(change, leftOut, origin.repository().getSpec().forge != null);
     }
 
-    private <T extends HasMetadata> List<T> list(Class<T> kind) {
-        return KubeFailure.of(
-                "list the " + HasMetadata.getPlural(kind),
-                () -> client.resources(kind).list().getItems());
-    }
-
     private static UserError nothingToPropose(String base, WorkingTree.Edits edits) {
-        return new UserError(
-                Exit.BAD_INPUT,
-                "the checkout has no edits since " + base + ". "
-                        + (edits.untracked().isEmpty()
-                                ? "To only replace a resource, give --replace and --stack. To correct drift, give --reapply and --stack."
-                                : "A new file such as "
-                                        + Sentences.visible(edits.untracked().getFirst())
-                                        + " counts after `git add`."));
+        return UserError.badInput("the checkout has no edits since " + base + ". "
+                + (edits.untracked().isEmpty()
+                        ? "To only replace a resource, give --replace and --stack. To correct drift, give --reapply and --stack."
+                        : "A new file such as "
+                                + Sentences.visible(edits.untracked().getFirst())
+                                + " counts after `git add`."));
     }
 
     /** A pull that leaves the edited files alone must not turn a repeated proposal into a revision. */
@@ -328,8 +315,7 @@ public final class Proposer {
     private void scan(WorkingTree tree, InfrastructureStack stack) {
         List<String> refusals = request.scan() ? new StackCheckout(tree.root(), stack.getSpec()).refusals() : List.of();
         if (!refusals.isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "the scan refuses the stack " + stack.getMetadata().getName() + ", so no change was opened:"
                             + refusals.stream()
                                     .map(line -> "\n  " + Sentences.visible(line))
@@ -353,9 +339,11 @@ public final class Proposer {
 
     private void demandDrafts(String stack) {
         if (request.draft()
-                && StackChoice.named(list(InfrastructureStack.class), stack).getSpec().drafts == null) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+                && StackChoice.named(ClusterObjects.all(client, InfrastructureStack.class), stack)
+                                .getSpec()
+                                .drafts
+                        == null) {
+            throw UserError.badInput(
                     "the stack " + stack
                             + " does not allow drafts. Leave out --draft to call reviewers at once, or have `drafts: {}` signed in its settings");
         }
@@ -372,7 +360,7 @@ public final class Proposer {
         asked.title = Optional.ofNullable(title)
                 .map(credentials::masked)
                 .or(() -> before.map(it -> it.title))
-                .orElseThrow(() -> new UserError(Exit.BAD_INPUT, "a new change needs --title"));
+                .orElseThrow(() -> UserError.badInput("a new change needs --title"));
         asked.reasoning = Optional.ofNullable(request.reason())
                 .map(credentials::masked)
                 .or(() -> before.map(it -> it.reasoning))
@@ -400,8 +388,7 @@ public final class Proposer {
             return client.resource(change).create();
         } catch (KubernetesClientException e) {
             if (KubeFailure.isInvalid(e)) {
-                throw new UserError(
-                        Exit.BAD_INPUT, Sentences.visible(e.getStatus().getMessage()));
+                throw UserError.badInput(Sentences.visible(e.getStatus().getMessage()));
             }
             throw KubeFailure.of("create the change", e);
         }

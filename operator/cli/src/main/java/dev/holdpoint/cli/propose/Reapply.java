@@ -3,7 +3,6 @@ package dev.holdpoint.cli.propose;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.review.text.Sentences;
 import java.util.List;
@@ -16,10 +15,8 @@ record Reapply(String stack, boolean onForge) {
         InfrastructureStack stack = stacks.stream()
                 .filter(it -> it.getMetadata().getName().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        "the cluster has no stack " + Sentences.visible(name)
-                                + "; `kubectl get infrastructurestacks` lists them"));
+                .orElseThrow(() -> UserError.badInput("the cluster has no stack " + Sentences.visible(name)
+                        + "; `kubectl get infrastructurestacks` lists them"));
         return new Reapply(
                 name,
                 repositories.stream()

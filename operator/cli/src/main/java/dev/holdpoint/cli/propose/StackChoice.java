@@ -2,7 +2,6 @@ package dev.holdpoint.cli.propose;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.check.StackCheckout;
 import dev.holdpoint.core.change.EditScope;
@@ -42,9 +41,8 @@ final class StackChoice {
                         .filter(repository -> path(repository.getSpec().url).equals(path(remote.getValue())))
                         .map(repository -> new Origin(repository, remote.getKey())))
                 .findFirst()
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        "no remote of this checkout is a repository that Holdpoint serves; it has "
+                .orElseThrow(() ->
+                        UserError.badInput("no remote of this checkout is a repository that Holdpoint serves; it has "
                                 + Sentences.visible(repositories.stream()
                                         .map(it -> it.getSpec().url)
                                         .toList()
@@ -85,8 +83,7 @@ final class StackChoice {
         return stacks.stream()
                 .filter(stack -> stack.getMetadata().getName().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
+                .orElseThrow(() -> UserError.badInput(
                         "this repository has no stack " + Sentences.visible(name) + "; it has " + names(stacks)));
     }
 
@@ -106,14 +103,12 @@ final class StackChoice {
             }
         }
         if (affected.isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "no stack uses and may edit these files: "
-                            + Sentences.visible(
-                                    String.join(", ", edited.stream().limit(5).toList()))
-                            + ". "
-                            + newRootAdvice(stacks, root, edited)
-                                    .orElse("A shared folder must be in the stack's sharedPaths."));
+            throw UserError.badInput("no stack uses and may edit these files: "
+                    + Sentences.visible(
+                            String.join(", ", edited.stream().limit(5).toList()))
+                    + ". "
+                    + newRootAdvice(stacks, root, edited)
+                            .orElse("A shared folder must be in the stack's sharedPaths."));
         }
         Set<String> all = affected.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         return affected.keySet().stream()
@@ -125,10 +120,8 @@ final class StackChoice {
                         .map(stack -> withRootsOf(stack, stacks, edited))
                         .filter(chosen -> editable(chosen, stacks, root, edited).containsAll(all))
                         .findFirst())
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        "the edits belong to several stacks: " + names(affected.keySet())
-                                + ". Propose them one at a time, with --stack."));
+                .orElseThrow(() -> UserError.badInput("the edits belong to several stacks: " + names(affected.keySet())
+                        + ". Propose them one at a time, with --stack."));
     }
 
     /** A stack, and then those that can be planned with it and have one of these files in their root module. */

@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.propose;
 
 import dev.holdpoint.api.EditOperation;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.review.text.Sentences;
@@ -38,10 +37,8 @@ final class WorkingTree {
     static WorkingTree around(Path folder) {
         GitWork.Result top = new GitWork(folder).attempt("rev-parse", "--show-toplevel");
         if (top.exit() != 0) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    folder.toAbsolutePath().normalize()
-                            + " is not in a Git checkout; run this in a clone of the repository, or name one with -C");
+            throw UserError.badInput(folder.toAbsolutePath().normalize()
+                    + " is not in a Git checkout; run this in a clone of the repository, or name one with -C");
         }
         return new WorkingTree(Path.of(top.output().strip()));
     }
@@ -53,13 +50,7 @@ final class WorkingTree {
     /** Updates the remote's copy of a branch without asking for a password. Returns Git's reason if that fails. */
     Optional<String> fetch(String remote, String branch) {
         GitWork.Result result = new GitWork(root, Map.of("GIT_TERMINAL_PROMPT", "0"))
-                .attempt(
-                        "fetch",
-                        "--quiet",
-                        "--no-tags",
-                        "--",
-                        remote,
-                        "+refs/heads/" + branch + ":refs/remotes/" + remote + "/" + branch);
+                .fetch(remote, "+refs/heads/" + branch + ":refs/remotes/" + remote + "/" + branch);
         return result.exit() == 0
                 ? Optional.empty()
                 : Optional.of(result.errors().lines().findFirst().orElse("exit " + result.exit()));
@@ -68,10 +59,7 @@ final class WorkingTree {
     /** The fetch URLs by the remotes' names. */
     Map<String, String> remotes() {
         Map<String, String> urls = new TreeMap<>();
-        git.run("remote")
-                .lines()
-                .forEach(name ->
-                        urls.put(name, git.run("remote", "get-url", "--", name).strip()));
+        git.run("remote").lines().forEach(name -> urls.put(name, git.value("remote", "get-url", "--", name)));
         return urls;
     }
 
@@ -88,10 +76,8 @@ final class WorkingTree {
         GitWork.Result fork =
                 tip.exit() == 0 ? git.attempt("merge-base", "HEAD", tip.output().strip()) : tip;
         if (fork.exit() != 0) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "the checkout has no commit in common with " + base
-                            + "; run `git fetch`, or name the base branch with --base");
+            throw UserError.badInput("the checkout has no commit in common with " + base
+                    + "; run `git fetch`, or name the base branch with --base");
         }
         String from = fork.output().strip();
         SortedMap<String, EditOperation> operations = new TreeMap<>();
@@ -107,8 +93,8 @@ final class WorkingTree {
         }
         List<String> unmerged = words(git.run("diff", "--name-only", "--diff-filter=U", "-z"));
         if (!unmerged.isEmpty()) {
-            throw new UserError(
-                    Exit.BAD_INPUT, Sentences.visible(unmerged.getFirst()) + " has a merge conflict; resolve it first");
+            throw UserError.badInput(
+                    Sentences.visible(unmerged.getFirst()) + " has a merge conflict; resolve it first");
         }
         List<String> untracked = new ArrayList<>();
         for (String path : words(git.run("ls-files", "--others", "--exclude-standard", "-z"))) {
@@ -136,15 +122,12 @@ final class WorkingTree {
 
     /** The last commit of a branch that the checkout has; empty if that branch was never fetched. */
     Optional<String> forkFrom(String branch) {
-        GitWork.Result fork = git.attempt("merge-base", "--end-of-options", "HEAD", branch);
-        return fork.exit() == 0 ? Optional.of(fork.output().strip()) : Optional.empty();
+        return git.find("merge-base", "--end-of-options", "HEAD", branch);
     }
 
     /** Whether a commit follows another, with these files unchanged. */
     boolean isUnchanged(String from, String to, List<String> paths) {
-        return git.attempt("merge-base", "--is-ancestor", "--end-of-options", from, to)
-                                .exit()
-                        == 0
+        return git.succeeds("merge-base", "--is-ancestor", "--end-of-options", from, to)
                 && Collections.disjoint(
                         paths, words(git.run("diff", "--name-only", "--no-renames", "-z", from, to, "--")));
     }
@@ -162,9 +145,7 @@ final class WorkingTree {
         GitWork.Result stored = git.attempt("rev-parse", "--verify", "--quiet", commit + ":" + path);
         return stored.exit() == 0
                 ? Files.isRegularFile(root.resolve(path), LinkOption.NOFOLLOW_LINKS)
-                        && stored.output()
-                                .strip()
-                                .equals(git.run("hash-object", "--", path).strip())
+                        && stored.output().strip().equals(git.value("hash-object", "--", path))
                 : Files.notExists(root.resolve(path), LinkOption.NOFOLLOW_LINKS);
     }
 
@@ -173,18 +154,16 @@ final class WorkingTree {
         Path file = root.resolve(path);
         try {
             if (!Files.isRegularFile(file, java.nio.file.LinkOption.NOFOLLOW_LINKS)) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
+                throw UserError.badInput(
                         Sentences.visible(path) + " is a link or a submodule, which a change cannot edit");
             }
             if (Files.size(file) > limit) {
                 throw Proposal.tooLarge();
             }
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read " + file + ": " + e.getMessage());
+            throw UserError.badInput("cannot read " + file + ": " + e.getMessage());
         }
-        return git.bytes(
-                "cat-file", "blob", git.run("hash-object", "-w", "--", path).strip());
+        return git.bytes("cat-file", "blob", git.value("hash-object", "-w", "--", path));
     }
 
     /** The change that was last proposed for this stack from the current branch. */
@@ -200,7 +179,7 @@ final class WorkingTree {
     }
 
     private String key(String stack) {
-        return "holdpoint." + git.run("rev-parse", "--abbrev-ref", "HEAD").strip() + ":" + stack + ".change";
+        return "holdpoint." + git.value("rev-parse", "--abbrev-ref", "HEAD") + ":" + stack + ".change";
     }
 
     private static List<String> words(String separated) {

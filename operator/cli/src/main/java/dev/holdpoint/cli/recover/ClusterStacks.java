@@ -6,7 +6,6 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.ledger.History;
@@ -53,10 +52,8 @@ record ClusterStacks(KubernetesClient client, History history, Consumer<String> 
         RecoveredStack entry = new RecoveredStack();
         entry.name = state.getSpec().stack;
         if (status.lock != null) {
-            throw new UserError(
-                    Exit.STALLED,
-                    "the stack " + entry.name + " is locked by " + status.lock.change
-                            + ". Wait for its apply to end, or unlock it (docs/operate/two-person-operations.md).");
+            throw UserError.stalled("the stack " + entry.name + " is locked by " + status.lock.change
+                    + ". Wait for its apply to end, or unlock it (docs/operate/two-person-operations.md).");
         }
         entry.order = Objects.requireNonNullElse(status.lastOrder, 0L);
         if (status.current != null) {

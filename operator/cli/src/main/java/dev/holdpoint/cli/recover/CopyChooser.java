@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 
 /** Finds the copy from which a stack is recovered, and compares it with the ledger. */
 final class CopyChooser {
-
     /** The StackState's CRD accepts no higher first serial. */
     private static final long MAX_SERIAL = 1_000_000;
 

@@ -6,7 +6,6 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.FolderContents;
 import dev.holdpoint.core.approval.Roster;
@@ -29,7 +28,6 @@ import java.util.TreeSet;
 
 /** Compares the folder's settings for one repository with that repository's ledger. */
 final class FolderAgainstLedger {
-
     private final CanonicalSettings texts = new CanonicalSettings();
     private final FolderContents folder;
     private final ChangeRepository repository;
@@ -78,8 +76,7 @@ final class FolderAgainstLedger {
             }
         }
         if (!problems.isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "these settings would not be in force on the new cluster:\n" + String.join("\n", problems)
                             + "\nUpdate the folder from Git or with `holdpoint settings pull`, or add the missing signatures with `holdpoint settings sign`.");
         }
@@ -95,11 +92,9 @@ final class FolderAgainstLedger {
                 .map(SettingsSet::key)
                 .toList();
         if (!newer.isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    "the ledger has lost entries, and " + repository.getSpec().settingsPath
-                            + " on the base branch has newer settings than the folder: " + String.join(", ", newer)
-                            + ". Copy those that were in force into the folder, and revert the others.");
+            throw UserError.refused("the ledger has lost entries, and " + repository.getSpec().settingsPath
+                    + " on the base branch has newer settings than the folder: " + String.join(", ", newer)
+                    + ". Copy those that were in force into the folder, and revert the others.");
         }
     }
 

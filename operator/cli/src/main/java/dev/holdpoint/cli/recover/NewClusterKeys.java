@@ -2,7 +2,6 @@ package dev.holdpoint.cli.recover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.approval.SshPublicKey;
@@ -16,7 +15,6 @@ import java.util.stream.Stream;
 
 /** The public signing keys in the Secrets file that waits for {@code install}. */
 record NewClusterKeys(String operator, String attestor) {
-
     /**
      * @param recorded the versions of the repositories in the ledgers
      * @throws UserError if one of them names these keys, because the former cluster could then sign too
@@ -29,8 +27,7 @@ record NewClusterKeys(String operator, String attestor) {
                 .flatMap(version -> Stream.of(version.operatorKey, version.attestorKey))
                 .flatMap(line -> SshPublicKey.parseLine(line).ok().stream())
                 .anyMatch(List.of(operator, attestor)::contains)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     file + " has signing keys that the ledger names already, and a takeover needs new ones. Move that"
                             + " file away. To correct a takeover that is installed, pass --amend STACK.");
         }
@@ -44,10 +41,8 @@ record NewClusterKeys(String operator, String attestor) {
                 .flatMap(NewClusterKeys::privateKey)
                 .flatMap(key -> SshPrivateKey.parse(key).ok())
                 .map(SshPrivateKey::key)
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        file + " has no Secret " + name
-                                + " with an SSH key in `key`. Correct that file, or move it away."));
+                .orElseThrow(() -> UserError.badInput(file + " has no Secret " + name
+                        + " with an SSH key in `key`. Correct that file, or move it away."));
     }
 
     private static Optional<String> privateKey(JsonNode secret) {

@@ -1,20 +1,16 @@
 package dev.holdpoint.cli.recover;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.init.Prompter;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.init.ReplacementSecrets;
 import dev.holdpoint.cli.install.FolderContents;
 import dev.holdpoint.cli.install.PrivateFolder;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
-import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Prepares the takeover by a new cluster: its signing keys, and the next version of each repository.
@@ -22,79 +18,63 @@ import picocli.CommandLine.Model.CommandSpec;
  * @param secrets null for the default folder
  */
 record NewClusterTakeover(
-        CommandSpec spec,
-        Path root,
-        Path stateKey,
-        Path secrets,
-        ReplacementSecrets replacement,
-        Map<String, String> environment,
-        Consumer<String> say) {
+        UserTerminal terminal, Path root, Path stateKey, Path secrets, ReplacementSecrets replacement) {
     void prepare(
             FolderContents folder,
             RecoverySource source,
             TakeoverDraft.Decisions decisions,
             String key,
             boolean dryRun) {
-        SettingsInput input = new SettingsInput(spec);
 
         List<ChangeRepository> repositories = folder.all(ChangeRepository.class);
         List<TakeoverDraft> drafts = repositories.stream()
-                .map(repository -> new TakeoverDraft(folder, repository, source, decisions, say))
+                .map(repository -> new TakeoverDraft(folder, repository, source, decisions, terminal::say))
                 .toList();
         int undecided = drafts.stream().mapToInt(TakeoverDraft::undecided).sum();
         if (undecided > 0) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    "nothing was written. Stacks that need your decision: " + undecided
-                            + " (docs/operate/disaster-recovery.md).");
+            throw UserError.refused("nothing was written. Stacks that need your decision: " + undecided
+                    + " (docs/operate/disaster-recovery.md).");
         }
         if (dryRun) {
-            say.accept("Nothing was written, because this is a dry run.");
+            terminal.say("Nothing was written, because this is a dry run.");
             return;
         }
         if (decisions.amend().isEmpty()) {
-            NewClusterKeys keys = keys(folder, input, key, drafts);
-            drafts.forEach(draft -> draft.write(input, keys.operator(), keys.attestor()));
+            NewClusterKeys keys = keys(folder, key, drafts);
+            drafts.forEach(draft -> draft.write(keys.operator(), keys.attestor()));
         } else {
             drafts.forEach(draft -> draft.write(
-                    input,
-                    draft.versions().getLast().operatorKey,
-                    draft.versions().getLast().attestorKey));
+                    draft.versions().getLast().operatorKey, draft.versions().getLast().attestorKey));
         }
         String dir = ShellWord.of(root);
-        say.accept("");
-        say.accept("Next:");
-        say.accept("  1. Each settings signer reads the diff and runs: holdpoint settings sign -f " + dir);
-        say.accept("  2. On the new cluster: holdpoint install " + dir
+        terminal.say("");
+        terminal.say("Next:");
+        terminal.say("  1. Each settings signer reads the diff and runs: holdpoint settings sign -f " + dir);
+        terminal.say("  2. On the new cluster: holdpoint install " + dir
                 + (secrets == null ? "" : " --secrets " + ShellWord.of(secrets)));
-        say.accept("  3. holdpoint recover " + dir + " --state-key " + ShellWord.of(stateKey));
+        terminal.say("  3. holdpoint recover " + dir + " --state-key " + ShellWord.of(stateKey));
     }
 
-    private NewClusterKeys keys(FolderContents folder, SettingsInput input, String key, List<TakeoverDraft> drafts) {
-        PrivateFolder local =
-                secrets == null ? PrivateFolder.of(folder.rosterPin().hex(), environment) : new PrivateFolder(secrets);
+    private NewClusterKeys keys(FolderContents folder, String key, List<TakeoverDraft> drafts) {
+        PrivateFolder local = secrets == null
+                ? PrivateFolder.of(folder.rosterPin().hex(), terminal.user().environment())
+                : new PrivateFolder(secrets);
         if (!Files.exists(local.secrets())) {
             ChangeRepository first = folder.all(ChangeRepository.class).getFirst();
-            replacement.write(
-                    local,
-                    root,
-                    first,
-                    key,
-                    new ReplacementSecrets.Terminal(
-                            environment, input, spec.commandLine().getOut(), Prompter.ofConsole()));
-            say.accept("New signing keys and the tokens wait in " + local.secrets() + " until you install.");
+            replacement.write(local, root, first, key, terminal);
+            terminal.say("New signing keys and the tokens wait in " + local.secrets() + " until you install.");
             if (drafts.size() > 1) {
-                say.accept("warning: that file has the credentials of " + first.getSpec().url
+                terminal.say("warning: that file has the credentials of " + first.getSpec().url
                         + " only. Add those of the other repositories (docs/install/forges.md).");
             }
         }
         if (folder.usesKms()) {
-            say.accept("warning: encrypt the values in " + local.secrets()
+            terminal.say("warning: encrypt the values in " + local.secrets()
                     + " with your KMS key before you install (docs/security/keys.md).");
         }
         return NewClusterKeys.read(
                 local.secrets(),
-                input.text(local.secrets()),
+                SettingsReader.text(local.secrets()),
                 drafts.stream().flatMap(draft -> draft.versions().stream()).toList());
     }
 }

@@ -4,22 +4,21 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.aws.copies.BucketLogin;
 import dev.holdpoint.aws.copies.S3CopyStore;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.init.ReplacementSecrets;
 import dev.holdpoint.cli.install.FolderContents;
 import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.cli.settings.SettingsInput;
-import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.copies.CopyStores;
-import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -27,19 +26,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code recover}: prepares the takeover by a new cluster, and stores the states there once it is installed. */
 @Command(
         name = "recover",
-        mixinStandardHelpOptions = true,
         sortOptions = false,
         abbreviateSynopsis = true,
         description = {
@@ -49,11 +44,7 @@ import picocli.CommandLine.Spec;
             "Exit 0 when done; 2 for bad input; 4 when a stack or the ledger is refused; 5 when Git, the bucket or the"
                     + " cluster does not answer; 6 when an administrator must act."
         })
-public final class RecoverCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
+public final class RecoverCommand extends CliCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
@@ -134,7 +125,6 @@ public final class RecoverCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    private final Map<String, String> environment;
     private final CopyStores stores;
 
     public RecoverCommand() {
@@ -149,55 +139,42 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     public RecoverCommand(Map<String, String> environment, CopyStores stores) {
-        this.environment = environment;
+        super(UserSession.ofProcess().with(environment));
         this.stores = stores;
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            SettingsInput input = new SettingsInput(spec);
-            root = root == null ? onlyKnownFolder() : root;
-            FolderContents folder = new FolderContents(new InstallFolder(root), input);
-            checkFlags(folder);
-            String key = sameCluster ? "" : input.text(stateKey).replace("\r\n", "\n");
-            RecoverySource source = new RecoverySource(
-                    folder.rosterPin(),
-                    Optional.ofNullable(gitUrl),
-                    Optional.ofNullable(head).map(RecoverCommand::digest),
-                    stores,
-                    sameCluster ? Cipher.NONE : cipher(key, folder));
-            if (sameCluster) {
-                try (KubernetesClient client = cluster.client()) {
-                    new SameClusterTakeover(client, input, new InstallFolder(root), this::say)
-                            .prepare(source, dryRun, cluster.flags());
-                }
-            } else if (export != null) {
-                CopyExport.print(
-                        export,
-                        repositoryOf(export, folder),
-                        source,
-                        spec.commandLine().getErr());
-            } else if (prepare) {
-                new NewClusterTakeover(spec, root, stateKey, secrets, replacement, environment, this::say)
-                        .prepare(folder, source, new TakeoverDraft.Decisions(accept, skip, amend), key, dryRun);
-            } else {
-                store(folder, source);
+    protected int run() {
+        root = root == null ? onlyKnownFolder() : root;
+        FolderContents folder = new FolderContents(new InstallFolder(root));
+        checkFlags(folder);
+        String key = sameCluster ? "" : SettingsReader.text(stateKey).replace("\r\n", "\n");
+        RecoverySource source = new RecoverySource(
+                folder.rosterPin(),
+                Optional.ofNullable(gitUrl),
+                SettingsReader.digest("--head", head),
+                stores,
+                sameCluster ? Cipher.NONE : cipher(key, folder));
+        if (sameCluster) {
+            try (KubernetesClient client = cluster.client()) {
+                new SameClusterTakeover(client, new InstallFolder(root), terminal::say)
+                        .prepare(source, dryRun, cluster.flags());
             }
-            return Exit.DONE;
-        });
+        } else if (export != null) {
+            CopyExport.print(export, repositoryOf(export, folder), source, terminal);
+        } else if (prepare) {
+            new NewClusterTakeover(terminal, root, stateKey, secrets, replacement)
+                    .prepare(folder, source, new TakeoverDraft.Decisions(accept, skip, amend), key, dryRun);
+        } else {
+            store(folder, source);
+        }
+        return Exit.DONE;
     }
 
     private Path onlyKnownFolder() {
-        String remedy = "name the folder that `holdpoint init` wrote as the last argument";
-        try {
-            List<Path> known = new KnownFolders(environment).all();
-            require(known.size() == 1, remedy);
-            return known.getFirst();
-        } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "cannot read the list of your folders (" + e.getMessage() + "); " + remedy);
-        }
+        List<Path> known = new KnownFolders(user.environment()).all();
+        require(known.size() == 1, "name the folder that `holdpoint init` wrote as the last argument");
+        return known.getFirst();
     }
 
     private void checkFlags(FolderContents folder) {
@@ -223,11 +200,6 @@ public final class RecoverCommand implements Callable<Integer> {
                 .findFirst();
     }
 
-    private static Sha256 digest(String text) {
-        return Sha256.tryParse(text.strip())
-                .orElseThrow(() -> new UserError(Exit.BAD_INPUT, "--head is 64 lower-case hexadecimal digits"));
-    }
-
     private Cipher cipher(String key, FolderContents folder) {
         require(
                 !folder.statesKey().isEmpty(),
@@ -235,8 +207,7 @@ public final class RecoverCommand implements Callable<Integer> {
         try {
             return HybridCipher.of(key, folder.statesKey());
         } catch (Stalled | IllegalArgumentException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     stateKey + " does not contain the private key for statesKey in values.yaml; pass the states.key"
                             + " that `holdpoint init` wrote, with any keys that were added since");
         }
@@ -245,17 +216,16 @@ public final class RecoverCommand implements Callable<Integer> {
     private void store(FolderContents folder, RecoverySource source) {
         int refused = 0;
         try (KubernetesClient client = cluster.client()) {
-            StateRecovery recovery = new StateRecovery(client, source, dryRun, this::say);
+            StateRecovery recovery = new StateRecovery(client, source, dryRun, terminal::say);
             for (ChangeRepository repository : folder.all(ChangeRepository.class)) {
                 refused += recovery.run(repository, Duration.ofSeconds(timeout));
             }
         }
         if (refused > 0) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "stacks that were not recovered: " + refused + " (docs/operate/disaster-recovery.md)");
         }
-        say(
+        terminal.say(
                 dryRun
                         ? "Nothing was written, because this is a dry run."
                         : "Done. Commit the folder, and revoke the former cluster's forge tokens and cloud trust.");
@@ -266,17 +236,12 @@ public final class RecoverCommand implements Callable<Integer> {
         return folder.all(ChangeRepository.class).stream()
                 .filter(it -> it.getMetadata().getName().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new UserError(Exit.BAD_INPUT, root + " has no ChangeRepository " + name));
+                .orElseThrow(() -> UserError.badInput(root + " has no ChangeRepository " + name));
     }
 
     private static void require(boolean valid, String otherwise) {
         if (!valid) {
-            throw new UserError(Exit.BAD_INPUT, otherwise);
+            throw UserError.badInput(otherwise);
         }
-    }
-
-    private void say(String line) {
-        spec.commandLine().getOut().println(Sentences.visible(line));
-        spec.commandLine().getOut().flush();
     }
 }

@@ -2,7 +2,6 @@ package dev.holdpoint.cli.recover;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.ledger.FetchedLedger;
 import dev.holdpoint.core.approval.SshPublicKey;
@@ -33,16 +32,12 @@ record RecoverySource(
                 .filter(it -> it.settings()
                         .repository()
                         .equals(Optional.of(repository.getMetadata().getName())))
-                .orElseThrow(() -> new UserError(
-                        Exit.REFUSED,
-                        spec.url + " has no ledger of ChangeRepository "
-                                + repository.getMetadata().getName()
-                                + ". Push the branch holdpoint-ledger from a clone or a backup."));
+                .orElseThrow(() -> UserError.refused(spec.url + " has no ledger of ChangeRepository "
+                        + repository.getMetadata().getName()
+                        + ". Push the branch holdpoint-ledger from a clone or a backup."));
         if (head.isPresent() && !ledger.history().contains(head.get())) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    "the ledger does not contain " + head.get().hex()
-                            + ", so it was cut or rewritten. Push the branch holdpoint-ledger from a clone that has it.");
+            throw UserError.refused("the ledger does not contain " + head.get().hex()
+                    + ", so it was cut or rewritten. Push the branch holdpoint-ledger from a clone that has it.");
         }
         return ledger;
     }
@@ -65,8 +60,7 @@ record RecoverySource(
      */
     CopyChooser copies(ChangeRepository repository, List<RepositorySpec> last, List<RepositorySpec> all) {
         if (repository.getSpec().stateCopies == null) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "ChangeRepository " + repository.getMetadata().getName() + " has no spec.stateCopies, so there are"
                             + " no copies of its states. To recover the other repositories, move its settings out of the folder.");
         }

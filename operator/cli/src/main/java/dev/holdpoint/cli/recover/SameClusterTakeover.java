@@ -9,7 +9,7 @@ import dev.holdpoint.api.LedgerHead;
 import dev.holdpoint.api.RecoverySpec;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.InstallFolder;
@@ -22,7 +22,6 @@ import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.StoppedRepository;
@@ -45,28 +44,22 @@ import java.util.stream.Stream;
 final class SameClusterTakeover {
     private final CanonicalSettings texts = new CanonicalSettings();
     private final KubernetesClient client;
-    private final SettingsInput input;
     private final InstallFolder folder;
     private final Consumer<String> say;
     private final SettingsSet cluster;
 
-    SameClusterTakeover(KubernetesClient client, SettingsInput input, InstallFolder folder, Consumer<String> say) {
+    SameClusterTakeover(KubernetesClient client, InstallFolder folder, Consumer<String> say) {
         this.client = client;
-        this.input = input;
         this.folder = folder;
         this.say = say;
-        this.cluster =
-                new SettingsSet(Stream.of(
-                                ApproverRoster.class,
-                                ChangeRepository.class,
-                                ChangePolicy.class,
-                                DeletionGuard.class,
-                                InfrastructureStack.class)
-                        .<HasMetadata>flatMap(kind -> KubeFailure.of(
-                                "list the " + HasMetadata.getPlural(kind),
-                                () -> client.resources(kind).list().getItems())
-                                .stream())
-                        .toList());
+        this.cluster = new SettingsSet(Stream.of(
+                        ApproverRoster.class,
+                        ChangeRepository.class,
+                        ChangePolicy.class,
+                        DeletionGuard.class,
+                        InfrastructureStack.class)
+                .<HasMetadata>flatMap(kind -> ClusterObjects.all(client, kind).stream())
+                .toList());
     }
 
     /** Writes the cluster's settings into the folder, and the next version of each stopped repository. */
@@ -75,12 +68,11 @@ final class SameClusterTakeover {
                 .filter(it -> StoppedRepository.of(it).isPresent())
                 .toList();
         if (stopped.isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "no repository of this cluster is stopped, so there is nothing to take over; see `holdpoint doctor`");
         }
-        SettingsTree tree = new SettingsTree(
-                input, folder.settings(), SettingsFolder.files(input, folder.settings()), cluster.people());
+        SettingsTree tree =
+                new SettingsTree(folder.settings(), SettingsFolder.files(folder.settings()), cluster.people());
         List<HasMetadata> signed = new ArrayList<>();
         List<RecoverySpec> drafts = new ArrayList<>();
         for (ChangeRepository repository : stopped) {
@@ -131,8 +123,7 @@ final class SameClusterTakeover {
                 && tree.find(object)
                         .filter(own -> SettingsSet.same(own.object(), object))
                         .isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "the signatures of the cluster's " + texts.document(object).id()
                             + " cannot be verified with what is left of the ledger. Read it with `kubectl get "
                             + SettingsSet.key(object)
@@ -148,8 +139,7 @@ final class SameClusterTakeover {
                         .filter(own -> SettingsSet.version(own.object()) >= SettingsSet.version(it)
                                 && !SettingsSet.same(own.object(), it))
                         .ifPresent(own -> {
-                            throw new UserError(
-                                    Exit.BAD_INPUT,
+                            throw UserError.badInput(
                                     own.file() + " has edits of " + SettingsSet.key(it)
                                             + " that are not in the cluster. Undo them, and make them again after the takeover.");
                         }));
@@ -159,7 +149,7 @@ final class SameClusterTakeover {
         String name = repository.getMetadata().getName();
         Takeovers.superseded(texts.document(repository), history.settings(Takeovers.KIND, name))
                 .ifPresent(why -> {
-                    throw new UserError(Exit.REFUSED, why);
+                    throw UserError.refused(why);
                 });
         List<StackState> states = new StateClient(client)
                 .stackStates().stream()
@@ -203,7 +193,8 @@ final class SameClusterTakeover {
             say.accept(own.file() + " is prepared already, and keeps its signatures.");
             return;
         }
-        RepositoryFileEdit.write(input, own.file(), installed.getMetadata().getName(), next.getSpec());
+        RepositoryFileEdit.write(
+                new SettingsInput(), own.file(), installed.getMetadata().getName(), next.getSpec());
         say.accept("Wrote version " + next.getSpec().version + " of " + own.file()
                 + (SettingsSet.same(own.object(), next)
                         ? "."

@@ -23,7 +23,6 @@ import java.util.Optional;
  * @param unfinished that order, if the ledger has neither its end nor a recovery that accepted it
  */
 record StackInLedger(Optional<Version> last, long started, Optional<PlanApproved> unfinished) {
-
     static final StackInLedger UNKNOWN = new StackInLedger(Optional.empty(), 0, Optional.empty());
 
     /** @param digest known only of a state that was recovered */

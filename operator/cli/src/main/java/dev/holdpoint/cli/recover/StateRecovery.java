@@ -4,13 +4,12 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.kubernetes.KubeSettings;
 import dev.holdpoint.kubernetes.storage.RecoveredStates;
-import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.copies.StateIdentity;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.Takeovers;
@@ -24,7 +23,6 @@ import java.util.function.Consumer;
 
 /** Stores the states of a signed takeover in the new cluster, once the ledger has recorded that takeover. */
 final class StateRecovery {
-
     private static final Duration POLL = Duration.ofSeconds(3);
 
     private final CanonicalSettings texts = new CanonicalSettings();
@@ -46,18 +44,15 @@ final class StateRecovery {
     int run(ChangeRepository repository, Duration patience) {
         String name = repository.getMetadata().getName();
         if (repository.getSpec().recovery == null) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "ChangeRepository " + name + " has no spec.recovery; run this command with --prepare first");
         }
         Sha256 wanted = texts.document(repository).fingerprint();
         if (!settings.repository(name)
                 .map(it -> texts.document(it).fingerprint())
                 .equals(Optional.of(wanted))) {
-            throw new UserError(
-                    Exit.STALLED,
-                    "this cluster does not have the folder's version of ChangeRepository " + name
-                            + ". Select the new cluster, and run `holdpoint install` first.");
+            throw UserError.stalled("this cluster does not have the folder's version of ChangeRepository " + name
+                    + ". Select the new cluster, and run `holdpoint install` first.");
         }
         History history = recorded(repository, wanted, patience);
         List<RepositorySpec> versions = Takeovers.versions(history);
@@ -86,45 +81,23 @@ final class StateRecovery {
     /** The former cluster can start applies until the takeover is in the ledger, so nothing is stored before that. */
     private History recorded(ChangeRepository repository, Sha256 wanted, Duration patience) {
         String name = repository.getMetadata().getName();
-        long end = System.nanoTime() + patience.toNanos();
-        while (true) {
-            History history = source.ledger(repository).history();
-            if (history.settings(Takeovers.KIND, name)
-                    .filter(last -> last.fingerprint().equals(wanted))
-                    .isPresent()) {
-                say.accept("The ledger of " + repository.getSpec().url + " verifies and has the takeover.");
-                return history;
-            }
-            if (System.nanoTime() - end >= 0) {
-                throw new UserError(
-                        Exit.STALLED,
+        History history = new Poller(POLL, patience)
+                .find(() -> Optional.of(source.ledger(repository).history())
+                        .filter(it -> it.settings(Takeovers.KIND, name)
+                                .filter(last -> last.fingerprint().equals(wanted))
+                                .isPresent()))
+                .orElseThrow(() -> UserError.stalled(
                         "the ledger's last version of ChangeRepository " + name + " is not the folder's, so nothing"
                                 + " was stored. See `kubectl describe changerepository " + name
-                                + "` and the attestor's log.");
-            }
-            pause(POLL);
-        }
+                                + "` and the attestor's log."));
+        say.accept("The ledger of " + repository.getSpec().url + " verifies and has the takeover.");
+        return history;
     }
 
     private void awaitGrant(RecoveredStack entry, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
-        while (!states.isGranted(entry.name, entry.state)) {
-            if (System.nanoTime() - end >= 0) {
-                throw new UserError(
-                        Exit.STALLED,
-                        "the attestor has not set status.recovery of the StackState " + entry.name + ", so its state"
-                                + " cannot be stored yet. See the attestor's log, and run this again.");
-            }
-            pause(Duration.ofSeconds(1));
-        }
-    }
-
-    private static void pause(Duration time) {
-        try {
-            Thread.sleep(time);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unavailable("interrupted", e);
+        if (!new Poller(Duration.ofSeconds(1), patience).until(() -> states.isGranted(entry.name, entry.state))) {
+            throw UserError.stalled("the attestor has not set status.recovery of the StackState " + entry.name
+                    + ", so its state" + " cannot be stored yet. See the attestor's log, and run this again.");
         }
     }
 

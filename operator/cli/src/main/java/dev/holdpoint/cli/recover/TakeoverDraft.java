@@ -4,7 +4,6 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.api.RecoverySpec;
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.FolderContents;
 import dev.holdpoint.cli.settings.SettingsInput;
@@ -23,7 +22,6 @@ import java.util.function.Consumer;
 
 /** The next version of one ChangeRepository: the state that each of its stacks starts from on the new cluster. */
 final class TakeoverDraft {
-
     /**
      * The stacks that the user named.
      *
@@ -67,8 +65,7 @@ final class TakeoverDraft {
                         + " it was deleted on purpose."));
         versions = Takeovers.versions(ledger.history());
         if (isAmendment() && versions.getLast().recovery == null) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "the ledger's ChangeRepository has no takeover to amend; leave out --amend");
+            throw UserError.badInput("the ledger's ChangeRepository has no takeover to amend; leave out --amend");
         }
         boolean lostRepository = settings.hasLostRepository();
         List<RepositorySpec> lostCluster = ofLostCluster();
@@ -181,7 +178,7 @@ final class TakeoverDraft {
     }
 
     /** Writes the draft with these public keys. A file that says the same already keeps its signatures. */
-    void write(SettingsInput input, String operatorKey, String attestorKey) {
+    void write(String operatorKey, String attestorKey) {
         CanonicalSettings texts = new CanonicalSettings();
         SettingsDocument before = texts.document(repository);
         RepositorySpec spec = repository.getSpec();
@@ -192,7 +189,8 @@ final class TakeoverDraft {
         if (texts.document(repository).fingerprint().equals(before.fingerprint())) {
             say.accept(file + " is prepared already, and keeps its signatures.");
         } else {
-            RepositoryFileEdit.write(input, file, repository.getMetadata().getName(), spec);
+            RepositoryFileEdit.write(
+                    new SettingsInput(), file, repository.getMetadata().getName(), spec);
             say.accept("Wrote version " + spec.version + " of " + file + ".");
         }
     }

@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.report;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.ledger.StackEntries;
 import dev.holdpoint.core.ledger.ChangeEnded;
@@ -49,10 +48,8 @@ final class LedgerFigures {
         LedgerFigures figures = new LedgerFigures(period, stack);
         history.proven().forEach(figures::read);
         if (stack.isPresent() && !figures.observing.containsKey(stack.get())) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "the ledger has no stack " + Sentences.visible(stack.get()) + "; it has: "
-                            + String.join(", ", figures.observing.keySet()));
+            throw UserError.badInput("the ledger has no stack " + Sentences.visible(stack.get()) + "; it has: "
+                    + String.join(", ", figures.observing.keySet()));
         }
         return figures.report();
     }

@@ -1,35 +1,27 @@
 package dev.holdpoint.cli.report;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
-import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.ledger.CloneOptions;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.ledger.LedgerOptions;
 import dev.holdpoint.core.digest.Sha256;
-import java.io.PrintWriter;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code report}: sums up a period from the ledger in a clone. */
 @Command(
         name = "report",
-        mixinStandardHelpOptions = true,
         description = {
             "Sums up a period: changes by tier, what was or would have been refused, waits for permission, and time to approval."
                     + " It reads the ledger, so it needs a clone, but no cluster.",
             "Exit 0; 2 for bad input; 4 if the ledger does not verify; 5 if it cannot be fetched."
         })
-public final class ReportCommand implements Callable<Integer> {
+public final class ReportCommand extends CliCommand {
     private final InstantSource clock;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(
             names = "--since",
@@ -50,11 +42,8 @@ public final class ReportCommand implements Callable<Integer> {
     @Mixin
     private CloneOptions clone = new CloneOptions();
 
-    @Option(names = "--offline", description = "do not fetch")
-    private boolean offline;
-
-    @Option(names = "--root", paramLabel = "FINGERPRINT", description = "the pinned fingerprint of the first roster")
-    private String root;
+    @Mixin
+    private LedgerOptions ledger = new LedgerOptions();
 
     @Mixin
     private Results results = new Results();
@@ -68,23 +57,14 @@ public final class ReportCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            ReportPeriod period =
-                    ReportPeriod.of(Optional.ofNullable(since), Optional.ofNullable(until), clock.instant());
-            Optional<Sha256> pinned = new SettingsInput(spec).digest("--root", root);
-            if (!offline) {
-                clone.fetchLedger("To report on what the clone has, add --offline.");
-            }
-            PeriodReport report = LedgerFigures.of(clone.ledger(pinned), period, Optional.ofNullable(stack));
-            if (results.areJson()) {
-                results.print(report);
-            } else {
-                PrintWriter out = spec.commandLine().getOut();
-                ReportText.of(report).forEach(out::println);
-                out.flush();
-            }
-            return Exit.DONE;
-        });
+    protected int run() {
+        ReportPeriod period = ReportPeriod.of(Optional.ofNullable(since), Optional.ofNullable(until), clock.instant());
+        Optional<Sha256> pinned = ledger.pin();
+        if (!ledger.isOffline()) {
+            clone.fetchLedger("To report on what the clone has, add --offline.");
+        }
+        PeriodReport report = LedgerFigures.of(clone.ledger(pinned), period, Optional.ofNullable(stack));
+        results.print(terminal, report, any -> terminal.print(ReportText.of(report)));
+        return Exit.DONE;
     }
 }

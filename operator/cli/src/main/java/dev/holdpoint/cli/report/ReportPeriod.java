@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.report;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.review.text.Sentences;
 import java.time.DateTimeException;
@@ -25,7 +24,7 @@ record ReportPeriod(Instant since, Instant until) {
         Instant start =
                 since.map(text -> time("--since", text, now, Duration.ZERO)).orElseGet(() -> end.minus(USUAL));
         if (start.isAfter(end)) {
-            throw new UserError(Exit.BAD_INPUT, "--since " + start + " is after the end of the period, " + end);
+            throw UserError.badInput("--since " + start + " is after the end of the period, " + end);
         }
         return new ReportPeriod(start, end);
     }
@@ -43,11 +42,9 @@ record ReportPeriod(Instant since, Instant until) {
                             .toInstant()
                             .plus(timeOfDay);
         } catch (DateTimeException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    flag + " " + Sentences.visible(text)
-                            + " is not a time. Give an age such as 12h or 7d, a date such as 2026-11-01,"
-                            + " or a time with a zone such as 2026-11-01T08:00Z");
+            throw UserError.badInput(flag + " " + Sentences.visible(text)
+                    + " is not a time. Give an age such as 12h or 7d, a date such as 2026-11-01,"
+                    + " or a time with a zone such as 2026-11-01T08:00Z");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.route;
 
 import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
@@ -10,39 +11,33 @@ import dev.holdpoint.settings.proposal.SettingsProposal;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** A command that drafts an edit of the settings in force, and opens its pull request. */
-public abstract class DraftCommand implements Callable<Integer> {
-    private final UserSession user;
-
-    @Spec
-    private CommandSpec spec;
-
+public abstract class DraftCommand extends CliCommand {
     @Option(names = "--sign", description = "also sign it, if you are a settings signer")
     private boolean sign;
 
     @Mixin
     private RouteOptions options = new RouteOptions();
 
+    protected DraftCommand() {}
+
     protected DraftCommand(UserSession user) {
-        this.user = user;
+        super(user);
     }
 
     /** Writes the next versions with {@link PullRequestRoute#editor}, and returns the pull request's title. */
-    protected abstract String draft(PullRequestRoute route, Dialog dialog);
+    protected abstract String draft(PullRequestRoute route);
 
     /** An unsigned copy with the next version, for the command to edit. */
     protected static <T extends HasMetadata> T next(PullRequestRoute route, Class<T> kind, String name) {
         T current = route.current()
                 .find(kind, name)
-                .orElseThrow(() ->
-                        Dialog.wrong("there is no " + HasMetadata.getKind(kind) + " " + name + "; this repository has "
+                .orElseThrow(() -> UserError.badInputLine(
+                        "there is no " + HasMetadata.getKind(kind) + " " + name + "; this repository has "
                                 + route.current().all(kind).stream()
                                         .map(it -> it.getMetadata().getName())
                                         .collect(Collectors.joining(", "))));
@@ -57,30 +52,27 @@ public abstract class DraftCommand implements Callable<Integer> {
     }
 
     @Override
-    public final Integer call() {
-        Dialog dialog = new Dialog(spec, user);
-        return UserError.reported(spec, () -> {
-            try (PullRequestRoute route =
-                    new PullRequestRoute(options.ledger(dialog, Optional.empty()), dialog, options.timeout())) {
-                String title = draft(route, dialog);
-                SettingsProposal proposal = route.drafted();
+    protected final int run() {
+        try (PullRequestRoute route =
+                new PullRequestRoute(options.ledger(terminal, Optional.empty()), terminal, options.timeout())) {
+            String title = draft(route);
+            SettingsProposal proposal = route.drafted();
 
-                if (proposal.edits().stream()
-                        .allMatch(edit ->
-                                FieldDifference.of(edit.before(), edit.after()).isEmpty())) {
-                    dialog.say("This is in force already.");
-                    return Exit.DONE;
-                }
-                if (route.isUnderWay(title)) {
-                    return Exit.HUMANS;
-                }
-                if (sign || options.key().isPresent()) {
-                    route.sign(proposal, options.key());
-                } else {
-                    new SigningPrompt(dialog).show(proposal);
-                }
-                return route.open(title) ? Exit.DONE : Exit.HUMANS;
+            if (proposal.edits().stream()
+                    .allMatch(edit ->
+                            FieldDifference.of(edit.before(), edit.after()).isEmpty())) {
+                terminal.say("This is in force already.");
+                return Exit.DONE;
             }
-        });
+            if (route.isUnderWay(title)) {
+                return Exit.HUMANS;
+            }
+            if (sign || options.key().isPresent()) {
+                route.sign(proposal, options.key());
+            } else {
+                new SigningPrompt(terminal).show(proposal);
+            }
+            return route.open(title) ? Exit.DONE : Exit.HUMANS;
+        }
     }
 }

@@ -2,9 +2,9 @@ package dev.holdpoint.cli.route;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.ledger.CloneOptions;
 import dev.holdpoint.cli.ledger.FetchedLedger;
@@ -24,40 +24,40 @@ public final class LedgerSettings {
     private static final String BRANCH = LedgerFolder.BRANCH.substring("refs/heads/".length());
 
     private final ChangeRemote remote;
-    private final Dialog dialog;
+    private final UserTerminal terminal;
     private Optional<Sha256> root;
     private String commit = "";
     private History history;
     private SettingsSet inForce;
 
     /** Without a first roster's fingerprint, the clone remembers the one that it sees first, as SSH does with a host's key. */
-    public LedgerSettings(ChangeRemote remote, Dialog dialog, Optional<Sha256> root) {
+    public LedgerSettings(ChangeRemote remote, UserTerminal terminal, Optional<Sha256> root) {
         this.remote = remote;
-        this.dialog = dialog;
+        this.terminal = terminal;
         this.root = root.or(() -> Sha256.tryParse(
                 remote.git().attempt("config", "--get", option()).output().strip()));
         refresh();
         remote.git().run("config", option(), this.root.orElseThrow().hex());
     }
 
-    public static LedgerSettings of(CloneOptions clone, Dialog dialog, Optional<Sha256> root) {
+    public static LedgerSettings of(CloneOptions clone, UserTerminal terminal, Optional<Sha256> root) {
         return new LedgerSettings(
-                clone.remote(dialog.user())
+                clone.remote(terminal.user())
                         .orElseThrow(
-                                () -> Dialog.wrong(
+                                () -> UserError.badInput(
                                         "this is no clone of the repository that Holdpoint manages; go to yours, or name it with --repo and --remote")),
-                dialog,
+                terminal,
                 root);
     }
 
     /** Empty unless the clone's repository has its settings in Git. */
-    public static Optional<LedgerSettings> ifInRepository(CloneOptions clone, Dialog dialog) {
-        return clone.remote(dialog.user())
+    public static Optional<LedgerSettings> ifInRepository(CloneOptions clone, UserTerminal terminal) {
+        return clone.remote(terminal.user())
                 .filter(it -> it.has(LedgerFolder.BRANCH))
                 .filter(it -> Takeovers.versions(it.ledger()).reversed().stream()
                         .limit(1)
                         .anyMatch(spec -> spec.settingsPath != null))
-                .map(it -> new LedgerSettings(it, dialog, Optional.empty()));
+                .map(it -> new LedgerSettings(it, terminal, Optional.empty()));
     }
 
     private String option() {
@@ -67,7 +67,7 @@ public final class LedgerSettings {
     /** Fetches the ledger again. */
     private void refresh() {
         String head = remote.fetch(BRANCH)
-                .orElseThrow(() -> Dialog.wrong(remote.name() + " has no branch " + BRANCH
+                .orElseThrow(() -> UserError.badInputLine(remote.name() + " has no branch " + BRANCH
                         + "; go to a clone of the repository for which Holdpoint is installed"));
         if (head.equals(commit)) {
             return;
@@ -83,7 +83,7 @@ public final class LedgerSettings {
         commit = head;
         if (root.isEmpty()) {
             root = Optional.of(inForce.rosterPin());
-            dialog.say("This clone now trusts the installation whose rosterPin is "
+            terminal.say("This clone now trusts the installation whose rosterPin is "
                     + root.orElseThrow().hex() + ".");
         }
     }
@@ -105,23 +105,20 @@ public final class LedgerSettings {
     }
 
     private boolean comeIntoForce(List<HasMetadata> versions, Duration limit) {
-        boolean done = Pause.until(limit, () -> {
-                    refresh();
-                    return Optional.of(inForce).filter(set -> versions.stream().allMatch(set::has));
-                })
-                .isPresent();
+        boolean done = new Poller(Duration.ofSeconds(1), limit).until(() -> {
+            refresh();
+            return versions.stream().allMatch(inForce::has);
+        });
         if (done) {
             // The ledger counts whole seconds, and a change must be opened later than its lift.
-            Pause.of(Duration.ofSeconds(1));
+            Poller.pause(Duration.ofSeconds(1));
         }
         return done;
     }
 
     private static UserError notInForce(Duration limit) {
-        return new UserError(
-                Exit.UNAVAILABLE,
-                "signed, but not in force after " + limit.toSeconds()
-                        + " s. Holdpoint keeps trying; `holdpoint doctor` says why");
+        return UserError.unavailable("signed, but not in force after " + limit.toSeconds()
+                + " s. Holdpoint keeps trying; `holdpoint doctor` says why");
     }
 
     public ChangeRemote remote() {
@@ -148,7 +145,7 @@ public final class LedgerSettings {
     public String folder() {
         return Optional.ofNullable(repository().settingsPath)
                 .orElseThrow(
-                        () -> Dialog.wrong(
+                        () -> UserError.badInput(
                                 "this installation's settings are not in its repository. Move them there with `holdpoint settings move`, or edit them with `holdpoint settings edit`"));
     }
 
@@ -162,7 +159,7 @@ public final class LedgerSettings {
     /** Fetches the base branch, and returns its head. */
     public String base() {
         return remote.fetch(repository().baseBranch)
-                .orElseThrow(() -> Dialog.wrong(remote.name() + " has no branch " + repository().baseBranch));
+                .orElseThrow(() -> UserError.badInputLine(remote.name() + " has no branch " + repository().baseBranch));
     }
 
     public SettingsFiles files(String at) {

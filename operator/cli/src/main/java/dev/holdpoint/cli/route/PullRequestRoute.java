@@ -3,11 +3,13 @@ package dev.holdpoint.cli.route;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsFolder;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.ledger.OrderHistory;
 import dev.holdpoint.ports.Repository;
@@ -28,27 +30,26 @@ import java.util.stream.Collectors;
 
 /** Drafts, signs and delivers settings by pull request. It needs Git and no cluster. */
 public final class PullRequestRoute implements SettingsRoute {
-
     private static final String CATCH_UP = "Add the settings in force";
 
     private final LedgerSettings ledger;
-    private final Dialog dialog;
+    private final UserTerminal terminal;
     private final Duration timeout;
     private final SettingsBranches branches;
     private final SettingsCheckout checkout;
 
     /** Starts from the base branch. */
-    public PullRequestRoute(LedgerSettings ledger, Dialog dialog, Duration timeout) {
-        this(ledger, dialog, timeout, ledger.base());
+    public PullRequestRoute(LedgerSettings ledger, UserTerminal terminal, Duration timeout) {
+        this(ledger, terminal, timeout, ledger.base());
     }
 
     /** Starts from this commit. */
-    public PullRequestRoute(LedgerSettings ledger, Dialog dialog, Duration timeout, String commit) {
+    public PullRequestRoute(LedgerSettings ledger, UserTerminal terminal, Duration timeout, String commit) {
         this.ledger = ledger;
-        this.dialog = dialog;
+        this.terminal = terminal;
         this.timeout = timeout;
         this.branches = new SettingsBranches(ledger);
-        this.checkout = new SettingsCheckout(ledger, commit, dialog.input());
+        this.checkout = new SettingsCheckout(ledger, commit);
     }
 
     public LedgerSettings ledger() {
@@ -96,9 +97,9 @@ public final class PullRequestRoute implements SettingsRoute {
     public boolean isUnderWay(String title) {
         Optional<Long> open = branches.drafted(title).flatMap(branches::number);
         open.ifPresent(number -> {
-            dialog.say("This edit has a pull request already: " + branches.page(number));
-            dialog.say("To start again, delete its branch. To sign it, or to wait until it is in force, run:");
-            dialog.say("  holdpoint settings approve " + number);
+            terminal.say("This edit has a pull request already: " + branches.page(number));
+            terminal.say("To start again, delete its branch. To sign it, or to wait until it is in force, run:");
+            terminal.say("  holdpoint settings approve " + number);
         });
         return open.isPresent();
     }
@@ -116,26 +117,25 @@ public final class PullRequestRoute implements SettingsRoute {
 
     public static SettingsProposal valid(SettingsProposal proposal) {
         if (!proposal.problems().isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    "these settings cannot come into force:"
-                            + proposal.problems().stream()
-                                    .map(it -> "\n  " + Sentences.visible(it))
-                                    .collect(Collectors.joining()));
+            throw UserError.refused("these settings cannot come into force:"
+                    + proposal.problems().stream()
+                            .map(it -> "\n  " + Sentences.visible(it))
+                            .collect(Collectors.joining()));
         }
         return proposal;
     }
 
     /** Shows the edits, asks, and signs exactly those. Returns false if the user had signed them all. */
     public boolean sign(SettingsProposal proposal, Optional<Path> key) {
-        SigningPrompt prompt = new SigningPrompt(dialog);
+        SigningPrompt prompt = new SigningPrompt(terminal);
         List<DocumentEditor> editors = proposal.edits().stream()
                 .filter(edit -> edit.missing().isPresent())
                 .map(this::toSign)
                 .toList();
-        Optional<UserKey> own =
-                editors.stream().findFirst().map(it -> it.key(key, dialog.user().environment()));
-        proposal.edits().forEach(new TrustedCode(ledger, dialog)::show);
+        Optional<UserKey> own = editors.stream()
+                .findFirst()
+                .map(it -> it.key(key, terminal.user().environment()));
+        proposal.edits().forEach(new TrustedCode(ledger, terminal)::show);
         prompt.show(proposal);
         List<DocumentEditor> unsigned =
                 editors.stream().filter(it -> !it.isSignedBy(own.orElseThrow())).toList();
@@ -149,7 +149,7 @@ public final class PullRequestRoute implements SettingsRoute {
                 toSign(edit).sign(own.orElseThrow());
             }
         }
-        dialog.say("Signed with " + own.orElseThrow().file() + ".");
+        terminal.say("Signed with " + own.orElseThrow().file() + ".");
         return true;
     }
 
@@ -175,18 +175,18 @@ public final class PullRequestRoute implements SettingsRoute {
                         .map(SettingsFiles.Located::object)
                         .filter(it -> SettingsSet.version(it) >= SettingsSet.version(edit.after())
                                 && !SettingsSet.same(it, edit.after())))
-                .forEach(it -> dialog.say(
+                .forEach(it -> terminal.say(
                         "Note: this replaces an edit of " + SettingsSet.key(it) + " that is merged and not in force."));
         String commit = checkout.commit(title);
         String branch = branches.open(title, commit);
         if (ledger.repository().forge == null) {
-            dialog.say("Pushed the branch " + branch
+            terminal.say("Pushed the branch " + branch
                     + ". Merge it. Each further signer then runs `holdpoint settings approve`.");
             return false;
         }
-        long number = Pause.until(timeout, () -> branches.number(commit))
-                .orElseThrow(() -> new UserError(
-                        Exit.UNAVAILABLE,
+        long number = new Poller(Duration.ofSeconds(1), timeout)
+                .find(() -> branches.number(commit))
+                .orElseThrow(() -> UserError.unavailable(
                         "the branch " + branch + " is pushed, but Holdpoint has not opened its pull request after "
                                 + timeout.toSeconds()
                                 + " s. Open it yourself, or have an administrator run `holdpoint doctor`"));
@@ -202,25 +202,25 @@ public final class PullRequestRoute implements SettingsRoute {
 
     /** Says who must act on a pull request. If nobody, waits until its edits are in force, and returns true. */
     public boolean follow(SettingsProposal proposal, long number) {
-        dialog.say("Pull request: " + branches.page(number));
+        terminal.say("Pull request: " + branches.page(number));
         if (!proposal.missing().isEmpty()) {
-            dialog.say(String.join("; ", proposal.missing()) + ". Each signer runs this in a clone:");
-            dialog.say("  holdpoint settings approve " + number);
+            terminal.say(String.join("; ", proposal.missing()) + ". Each signer runs this in a clone:");
+            terminal.say("  holdpoint settings approve " + number);
             return false;
         }
         if (proposal.waits()) {
-            dialog.say("No signature is missing. Merge the pull request; it comes into force 24 hours later.");
+            terminal.say("No signature is missing. Merge the pull request; it comes into force 24 hours later.");
             return false;
         }
-        dialog.say("No signature is missing. Waiting for Holdpoint to merge it, under the branch's rules ...");
+        terminal.say("No signature is missing. Waiting for Holdpoint to merge it, under the branch's rules ...");
         if (!ledger.awaitMerged(
                 proposal.edits().stream().map(SettingsEdit::after).toList(), timeout)) {
-            dialog.say(
+            terminal.say(
                     "It is not merged yet. Holdpoint's comment says what it needs, such as a review or a check. To wait again, run:");
-            dialog.say("  holdpoint settings approve " + number);
+            terminal.say("  holdpoint settings approve " + number);
             return false;
         }
-        proposal.edits().forEach(edit -> dialog.say(edit.document().id() + " is in force."));
+        proposal.edits().forEach(edit -> terminal.say(edit.document().id() + " is in force."));
         return true;
     }
 
@@ -231,13 +231,10 @@ public final class PullRequestRoute implements SettingsRoute {
         }
         if (branches.drafted(CATCH_UP).isEmpty()) {
             SettingsSet wanted = new SettingsSet(ledger.deliverable());
-            for (Path file : SettingsFolder.files(dialog.input(), local)) {
-                List<HasMetadata> documents = dialog.input().objects(file);
+            for (Path file : SettingsFolder.files(local)) {
+                List<HasMetadata> documents = SettingsReader.objects(file);
                 if (documents.stream().allMatch(wanted::has)) {
-                    addFile(
-                            LocalPaths.withSlashes(local.relativize(file)),
-                            dialog.input().text(file),
-                            documents);
+                    addFile(LocalPaths.withSlashes(local.relativize(file)), SettingsReader.text(file), documents);
                 }
             }
             checkout.tree.catchUp(ledger.deliverable());

@@ -1,6 +1,8 @@
 package dev.holdpoint.cli.route;
 
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.ledger.CloneOptions;
+import dev.holdpoint.cli.settings.SigningKeyOption;
 import dev.holdpoint.core.digest.Sha256;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,11 +15,8 @@ public final class RouteOptions {
     public static final String EXIT =
             "Exit 0 when the edit is in force; 2 for bad input; 3 when people must sign or merge; 4 when it cannot come into force; 5 when it is not in force yet.";
 
-    @Option(
-            names = "--key",
-            paramLabel = "PATH",
-            description = "sign with this key; by default the one in ~/.ssh that may sign settings")
-    private Path key;
+    @Mixin
+    private SigningKeyOption key = new SigningKeyOption();
 
     @Option(
             names = "--timeout",
@@ -29,14 +28,18 @@ public final class RouteOptions {
     private CloneOptions clone = new CloneOptions();
 
     public Optional<Path> key() {
-        return Optional.ofNullable(key);
+        return key.file();
     }
 
     public Duration timeout() {
         return Duration.ofSeconds(timeout);
     }
 
-    public LedgerSettings ledger(Dialog dialog, Optional<Sha256> root) {
-        return LedgerSettings.of(clone, dialog, root);
+    public LedgerSettings ledger(UserTerminal terminal, Optional<Sha256> root) {
+        return LedgerSettings.of(clone, terminal, root);
+    }
+
+    public Optional<LedgerSettings> ledgerIfInRepository(UserTerminal terminal) {
+        return LedgerSettings.ifInRepository(clone, terminal);
     }
 }

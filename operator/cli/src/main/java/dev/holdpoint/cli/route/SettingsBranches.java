@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.route;
 
 import dev.holdpoint.api.ForgeType;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.core.digest.Sha256;
@@ -60,11 +59,9 @@ public record SettingsBranches(LedgerSettings ledger) {
                                 Stream.of(refs).map(ref -> commit + ":" + ref))
                         .toArray(String[]::new));
         if (pushed.exit() != 0) {
-            throw new UserError(
-                    Exit.UNAVAILABLE,
-                    "git could not push: " + pushed.said()
-                            + "\nIf somebody pushed first, run this command again. Otherwise check that you may push "
-                            + refs[0] + ".");
+            throw UserError.unavailable("git could not push: " + pushed.said()
+                    + "\nIf somebody pushed first, run this command again. Otherwise check that you may push "
+                    + refs[0] + ".");
         }
     }
 
@@ -79,8 +76,8 @@ public record SettingsBranches(LedgerSettings ledger) {
     public String fetch(long number) {
         String ref = pullRef(String.valueOf(number));
         String head = Optional.ofNullable(refs(ref).get(ref))
-                .orElseThrow(() ->
-                        Dialog.wrong(ledger.remote().name() + " has no pull request " + number + "; check the number"));
+                .orElseThrow(() -> UserError.badInputLine(
+                        ledger.remote().name() + " has no pull request " + number + "; check the number"));
         ledger.remote().git().run("fetch", "-q", "--no-tags", ledger.remote().name(), ref);
         return head;
     }

@@ -1,11 +1,9 @@
 package dev.holdpoint.cli.route;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.cli.host.LocalPaths;
-import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.cli.settings.SettingsTree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.ports.CommitStyle;
@@ -28,7 +26,7 @@ final class SettingsCheckout implements AutoCloseable {
     private final LedgerSettings ledger;
     private final String parent;
 
-    SettingsCheckout(LedgerSettings ledger, String parent, SettingsInput input) {
+    SettingsCheckout(LedgerSettings ledger, String parent) {
         this.ledger = ledger;
         this.parent = parent;
         List<TreeEntry> entries = ledger.remote().local().tree(parent, ledger.folder());
@@ -37,7 +35,6 @@ final class SettingsCheckout implements AutoCloseable {
                 .map(SettingsFiles.Located::path)
                 .collect(Collectors.toSet());
         tree = new SettingsTree(
-                input,
                 temporary.path().resolve(ledger.folder()),
                 entries.stream()
                         .filter(it -> valid.contains(it.rawPath()))
@@ -75,11 +72,9 @@ final class SettingsCheckout implements AutoCloseable {
                     "update-index",
                     "--add",
                     "--cacheinfo",
-                    "100644,"
-                            + git.run("hash-object", "-w", "--no-filters", file.toString())
-                                    .strip() + "," + pathOf(file));
+                    "100644," + git.value("hash-object", "-w", "--no-filters", file.toString()) + "," + pathOf(file));
         }
-        return git.run("write-tree").strip();
+        return git.value("write-tree");
     }
 
     /** Commits the edits in the user's name, and signed if their other commits are. */
@@ -98,7 +93,7 @@ final class SettingsCheckout implements AutoCloseable {
                 CommitStyle.of(ledger.repository()).prefix().map(it -> it + " ").orElse("") + subject,
                 writeTree());
         if (made.exit() != 0) {
-            throw new UserError(Exit.BAD_INPUT, "git cannot commit, so nothing was pushed: " + made.said());
+            throw UserError.badInput("git cannot commit, so nothing was pushed: " + made.said());
         }
         return made.output().strip();
     }

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.route;
 
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.proposal.EditSummary;
 import dev.holdpoint.settings.proposal.FieldDifference;
@@ -11,7 +12,7 @@ import dev.holdpoint.settings.proposal.SettingsProposal;
 import java.util.List;
 
 /** Shows edits as this machine has computed them, and makes a signer confirm them. */
-public record SigningPrompt(Dialog dialog) {
+public record SigningPrompt(UserTerminal terminal) {
     void show(SettingsProposal proposal) {
         for (SettingsEdit edit : proposal.edits()) {
             section(
@@ -24,17 +25,17 @@ public record SigningPrompt(Dialog dialog) {
         if (!summary.looser().isEmpty()) {
             section("May allow more than before", summary.looser());
         }
-        dialog.say("");
+        terminal.say("");
         if (proposal.waits()) {
-            dialog.say(
+            terminal.say(
                     "This weakens the protection of production data, so it comes into force 24 hours after the merge.");
         }
     }
 
     private void section(String heading, List<String> lines) {
-        dialog.say("");
-        dialog.say(heading + ":");
-        lines.forEach(line -> dialog.say("  " + line));
+        terminal.say("");
+        terminal.say(heading + ":");
+        lines.forEach(line -> terminal.say("  " + line));
     }
 
     /** Returns only if the signer agrees. */
@@ -42,8 +43,7 @@ public record SigningPrompt(Dialog dialog) {
         for (SettingsEdit edit : proposal.edits()) {
             if (edit.signers().isEmpty()
                     && edit.newLifts().stream().anyMatch(lift -> lift.backup != null || lift.dataNotNeeded != null)) {
-                throw new UserError(
-                        Exit.REFUSED,
+                throw UserError.refused(
                         "nothing was signed: this draft states facts about a backup that no signer has entered. Close it, and lift the guard yourself with the command in the change's refusal");
             }
         }
@@ -53,7 +53,7 @@ public record SigningPrompt(Dialog dialog) {
                 .filter(lift -> lift.backup != null)
                 .forEach(lift -> demand(
                         "Look up the backup of " + lift.address + " yourself, and type its name: ", lift.backup.copy));
-        if (proposal.losses().isEmpty() && !dialog.ask("Sign this? [y/N] ").matches("(?i)y|yes")) {
+        if (proposal.losses().isEmpty() && !terminal.confirms("Sign this?")) {
             throw new UserError(Exit.HUMANS, "nothing was signed");
         }
     }
@@ -64,7 +64,7 @@ public record SigningPrompt(Dialog dialog) {
     }
 
     private void demand(String question, String expected) {
-        String typed = dialog.ask(question);
+        String typed = terminal.ask(Sentences.visible(question));
         if (typed.isEmpty() || !typed.equals(expected.strip())) {
             throw new UserError(Exit.HUMANS, Sentences.visible("nothing was signed: you did not type " + expected));
         }

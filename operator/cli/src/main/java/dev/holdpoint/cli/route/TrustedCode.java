@@ -2,6 +2,8 @@ package dev.holdpoint.cli.route;
 
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.core.change.RepoPath;
@@ -20,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Shows the code that a new baseline or reviewed commit lets run without anybody's permission. */
-record TrustedCode(LedgerSettings ledger, Dialog dialog) {
+record TrustedCode(LedgerSettings ledger, UserTerminal terminal) {
     void show(SettingsEdit edit) {
         if (edit.before().orElse(null) instanceof InfrastructureStack old
                 && (edit.changes("path") || edit.changes("movedFrom"))) {
@@ -31,7 +33,7 @@ record TrustedCode(LedgerSettings ledger, Dialog dialog) {
                     .flatMap(it -> it.flatMap(ledger.remote().local()::commit).stream())
                     .flatMap(commit -> gained(commit, old.getSpec(), ((InfrastructureStack) edit.after()).getSpec()))
                     .distinct()
-                    .forEach(text -> text.lines().forEach(dialog::say));
+                    .forEach(text -> text.lines().forEach(terminal::say));
         }
         for (String field : List.of("capabilities/baseline", "reviewedCommit")) {
             if (edit.after() instanceof InfrastructureStack stack
@@ -45,29 +47,29 @@ record TrustedCode(LedgerSettings ledger, Dialog dialog) {
     private void show(SettingsEdit edit, StackSpec stack, String commit) {
         Clone clone = ledger.remote().local();
         GitWork git = clone.git();
-        if (git.attempt("merge-base", "--is-ancestor", commit, ledger.base()).exit() != 0) {
-            throw Dialog.wrong("the stack " + edit.name() + " would trust the commit " + commit
+        if (!git.succeeds("merge-base", "--is-ancestor", commit, ledger.base())) {
+            throw UserError.badInputLine("the stack " + edit.name() + " would trust the commit " + commit
                     + ", which this clone does not have on " + ledger.repository().baseBranch
                     + "; name a merged commit");
         }
         String known = lastApplied(edit.name())
                 .or(() -> Optional.ofNullable(edit.was("capabilities/baseline").textValue()))
                 .flatMap(clone::commit)
-                .orElseGet(() -> git.run("hash-object", "-t", "tree", "--stdin").strip());
+                .orElseGet(() -> git.value("hash-object", "-t", "tree", "--stdin"));
         InputPaths inputs =
                 StaticScan.inputs(path -> clone.tree(commit, path), stack).paths();
         List<String> files = Stream.of(git.run("-C", top(git), "diff-tree", "-r", "-z", "--name-only", known, commit)
                         .split("\0"))
                 .filter(path -> !path.isEmpty() && inputs.contains(path))
                 .toList();
-        dialog.say("");
-        dialog.say("The stack " + edit.name() + " will trust the commit " + commit
+        terminal.say("");
+        terminal.say("The stack " + edit.name() + " will trust the commit " + commit
                 + (files.isEmpty()
                         ? ", which has no new code for it."
                         : ". This code may then run in plans without permission:"));
         files.forEach(file -> git.run("diff-tree", "-p", "--text", known, commit, "--", ":(top,literal)" + file)
                 .lines()
-                .forEach(line -> dialog.say("  " + line.replace("\t", "    "))));
+                .forEach(line -> terminal.say("  " + line.replace("\t", "    "))));
     }
 
     /** A trusted commit may have other code in the stack's new folder. */
@@ -90,7 +92,7 @@ record TrustedCode(LedgerSettings ledger, Dialog dialog) {
     }
 
     private static String top(GitWork git) {
-        return git.run("rev-parse", "--show-toplevel").strip();
+        return git.value("rev-parse", "--show-toplevel");
     }
 
     private Optional<String> lastApplied(String stack) {

@@ -1,11 +1,9 @@
 package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.settings.CanonicalSettings;
@@ -26,24 +24,23 @@ import java.util.TreeSet;
  * @param index of the document in the file, from 0
  * @param people the roster in force
  */
-public record DocumentEditor(
-        SettingsInput input, Path file, int index, ApproverRoster people, Optional<Sha256> rosterPin) {
-    public DocumentEditor(SettingsInput input, Path file, int index, ApproverRoster people) {
-        this(input, file, index, people, Optional.empty());
+public record DocumentEditor(Path file, int index, ApproverRoster people, Optional<Sha256> rosterPin) {
+    public DocumentEditor(Path file, int index, ApproverRoster people) {
+        this(file, index, people, Optional.empty());
     }
 
     /** An editor whose revisions name this installation. */
     public DocumentEditor boundTo(Sha256 pin) {
-        return new DocumentEditor(input, file, index, people, Optional.of(pin));
+        return new DocumentEditor(file, index, people, Optional.of(pin));
     }
 
     /** As the file has it now. */
     public HasMetadata object() {
-        return input.objects(file).get(index);
+        return SettingsReader.objects(file).get(index);
     }
 
     public Roster roster() {
-        return input.read(file, people);
+        return SettingsReader.read(file, people);
     }
 
     /** The signatures that the document lacks; empty if it has enough. */
@@ -59,21 +56,17 @@ public record DocumentEditor(
     public UserKey key(Optional<Path> named, Map<String, String> environment) {
         Optional<UserKey> found = named.isEmpty()
                 ? signers().ownKey(environment)
-                : switch (UserKey.read(named.get())) {
-                    case Parsed.Ok<UserKey>(var own) ->
-                        Optional.of(own).filter(it -> signers().accepts(it.key()));
-                    case Parsed.Bad<UserKey>(var why) -> throw new UserError(Exit.BAD_INPUT, "--key: " + why);
-                };
-        return found.orElseThrow(() -> new UserError(
-                Exit.BAD_INPUT,
-                named.map(it -> "the key " + it + " may not").orElse("no key in ~/.ssh may")
+                : Optional.of(UserKey.read(named.get()).orThrow(why -> UserError.badInput("--key: " + why)))
+                        .filter(it -> signers().accepts(it.key()));
+        return found.orElseThrow(() ->
+                UserError.badInput(named.map(it -> "the key " + it + " may not").orElse("no key in ~/.ssh may")
                         + " sign settings. Name yours with --key, or ask "
                         + String.join(" or ", new TreeSet<>(roster().content().settingsSigners()))
                         + " to run this command"));
     }
 
     public void sign(UserKey key) {
-        write(input.text(file), key);
+        write(SettingsReader.text(file), key);
     }
 
     /** Writes this object's spec, with the user's signature in place of all others. */
@@ -82,7 +75,7 @@ public record DocumentEditor(
                 rosterPin.map(pin -> new CanonicalSettings().boundTo(pin, next)).orElse(next);
         write(
                 SpecRewrite.of(
-                                input.text(file),
+                                SettingsReader.text(file),
                                 index,
                                 object(),
                                 new CanonicalSettings().unsigned(bound, SettingsSet.version(next)))
@@ -92,8 +85,9 @@ public record DocumentEditor(
 
     /** Writes this object's spec and signatures as they are. */
     void replace(HasMetadata next) {
-        String text = SpecRewrite.of(input.text(file), index, object(), next).orElseThrow(this::notEditable);
-        new SettingsSigner(input, file).write(file, text);
+        String text =
+                SpecRewrite.of(SettingsReader.text(file), index, object(), next).orElseThrow(this::notEditable);
+        new SettingsSigner(file).write(file, text);
     }
 
     public String signCommand() {
@@ -101,17 +95,17 @@ public record DocumentEditor(
     }
 
     private UserError notEditable() {
-        return new UserError(Exit.BAD_INPUT, file + " cannot be edited line by line; write its spec as indented lines");
+        return UserError.badInput(file + " cannot be edited line by line; write its spec as indented lines");
     }
 
     /** Signs a copy, so that a wrong passphrase leaves the file as it was. */
     private void write(String text, UserKey key) {
-        SettingsSigner signer = new SettingsSigner(input, key.file());
+        SettingsSigner signer = new SettingsSigner(key.file());
         try (TemporaryFolder folder = TemporaryFolder.create()) {
             Path copy =
                     Files.writeString(folder.path().resolve(file.getFileName().toString()), text);
-            new PartialSigner(input, signer).sign(copy, List.of(index), any -> {});
-            signer.write(file, input.text(copy));
+            new PartialSigner(signer).sign(copy, List.of(index), any -> {});
+            signer.write(file, SettingsReader.text(copy));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write a copy of " + file + " to sign", e);
         }

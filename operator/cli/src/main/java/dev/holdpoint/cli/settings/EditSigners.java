@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.check.InputFiles;
-import dev.holdpoint.cli.check.PlanOptions;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
@@ -40,12 +40,13 @@ record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
      * The roster that was named; for an edit of the roster, its previous version; else the only one in the file, its
      * folder or the folder above.
      */
-    static Optional<EditSigners> find(
-            SettingsInput input, Optional<Path> named, Path file, List<SettingsDraft> drafts) {
+    static Optional<EditSigners> find(Optional<Path> named, Path file, List<SettingsDraft> drafts) {
         if (named.isPresent()) {
-            ApproverRoster object = input.roster(named.get());
+            ApproverRoster object = SettingsReader.roster(named.get());
             return Optional.of(new EditSigners(
-                    new CanonicalSettings().document(object), input.read(named.get(), object), Basis.IN_FORCE));
+                    new CanonicalSettings().document(object),
+                    SettingsReader.read(named.get(), object),
+                    Basis.IN_FORCE));
         }
         Optional<SettingsDraft> own =
                 drafts.stream().filter(draft -> isRoster(draft.document())).findFirst();
@@ -95,7 +96,7 @@ record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
             return text.contains(SignaturePolicy.ROSTER)
                     ? SettingsDraft.documents(text).stream().filter(EditSigners::isRoster)
                     : Stream.empty();
-        } catch (PlanOptions.BadInput e) {
+        } catch (UserError e) {
             return Stream.empty();
         }
     }

@@ -1,8 +1,9 @@
 package dev.holdpoint.cli.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.settings.SignatureInsertion;
@@ -15,13 +16,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Signs some documents of a settings file. The key never sees the others, because it signs a copy without them. */
-record PartialSigner(SettingsInput input, SettingsSigner signer) {
+record PartialSigner(SettingsSigner signer) {
     /**
      * @param indexes of the documents to sign, from 0
      * @return one line for each of them
      */
     List<String> sign(Path file, List<Integer> indexes, Consumer<SshPublicKey> accept) {
-        String text = input.text(file);
+        String text = SettingsReader.text(file);
         List<JsonNode> all = YamlDocuments.read(text).orThrow();
         if (indexes.size() == all.size()) {
             return signer.sign(List.of(file), accept);
@@ -30,18 +31,18 @@ record PartialSigner(SettingsInput input, SettingsSigner signer) {
         try (TemporaryFolder folder = TemporaryFolder.create()) {
             StringBuilder chosen = new StringBuilder();
             for (int index : indexes) {
-                chosen.append(new YAMLMapper().writeValueAsString(all.get(index)));
+                chosen.append(Mappers.YAML.writeValueAsString(all.get(index)));
             }
             Path copy =
                     Files.writeString(folder.path().resolve(file.getFileName().toString()), chosen);
             List<String> lines = signer.sign(List.of(copy), accept);
-            List<SettingsDocument> signed = SettingsDraft.documents(input.text(copy));
+            List<SettingsDocument> signed = SettingsDraft.documents(SettingsReader.text(copy));
             for (int i = 0; i < indexes.size(); i++) {
                 SettingsDocument old = before.get(indexes.get(i));
                 for (String armored : signed.get(i).signatures()) {
                     if (!old.signatures().contains(armored)) {
                         text = SignatureInsertion.insert(text, indexes.get(i), armored)
-                                .orElseThrow(() -> input.wrong(file + ": the layout of " + old.id()
+                                .orElseThrow(() -> UserError.badInput(file + ": the layout of " + old.id()
                                         + " cannot be edited line by line; write its spec as indented lines"));
                     }
                 }

@@ -1,9 +1,12 @@
 package dev.holdpoint.cli.settings;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.host.LocalPaths;
+import dev.holdpoint.cli.host.ProgramCall;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SshPublicKey;
@@ -17,35 +20,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code settings edit}: turns an edit of a settings file into its next signed version. */
 @Command(
         name = "edit",
-        mixinStandardHelpOptions = true,
         description = {
             "Opens a settings file in your editor, raises the version of each changed document, removes its old"
                     + " signatures, signs it, and says who must still sign.",
             "Exit 0, also when signatures are missing; 2 for bad input; 6 without ssh-keygen."
         })
-public final class SettingsEditCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class SettingsEditCommand extends CliCommand {
     @Option(names = "-f", required = true, paramLabel = "FILE", description = "YAML, one or more documents")
     private Path file;
 
-    @Option(
-            names = "--key",
-            paramLabel = "PATH",
-            description = "your key; by default the one in ~/.ssh that may sign settings")
-    private Path key;
+    @Mixin
+    private SigningKeyOption key = new SigningKeyOption();
 
     @Option(
             names = "--roster",
@@ -61,57 +54,43 @@ public final class SettingsEditCommand implements Callable<Integer> {
             description = "do not raise the version, because it was never applied to the cluster")
     private boolean keepVersion;
 
-    private final Map<String, String> environment;
-
-    public SettingsEditCommand() {
-        this(System.getenv());
-    }
+    public SettingsEditCommand() {}
 
     SettingsEditCommand(Map<String, String> environment) {
-        this.environment = environment;
+        super(UserSession.ofProcess().with(environment));
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            try {
-                return edit(new SettingsInput(spec));
-            } catch (CommandLine.ParameterException e) {
-                // The usage text would bury a message about the file.
-                throw new UserError(Exit.BAD_INPUT, e.getMessage());
-            }
-        });
-    }
-
-    private int edit(SettingsInput input) {
-        String opened = input.text(file);
+    protected int run() {
+        String opened = SettingsReader.text(file);
         if (!noEdit) {
-            openEditor(input);
-            if (input.text(file).equals(opened)) {
-                say("Nothing changed, so nothing was signed. For a file that you edited earlier, add --no-edit.");
+            openEditor();
+            if (SettingsReader.text(file).equals(opened)) {
+                terminal.say(
+                        "Nothing changed, so nothing was signed. For a file that you edited earlier, add --no-edit.");
                 return Exit.DONE;
             }
         }
         List<SettingsDocument> before = SettingsDraft.documents(opened);
-        List<SettingsDraft> drafts = documents(input).stream()
+        List<SettingsDraft> drafts = documents().stream()
                 .map(document -> SettingsDraft.of(file, document, before, !keepVersion))
                 .toList();
         List<Integer> edited = edited(drafts, before);
-        Optional<EditSigners> signers = EditSigners.find(input, Optional.ofNullable(roster), file, drafts);
+        Optional<EditSigners> signers = EditSigners.find(Optional.ofNullable(roster), file, drafts);
         Optional<Path> ownKey = ownKey(signers);
         // Without a key it only writes the file.
-        SettingsSigner signer = new SettingsSigner(input, ownKey.orElse(file));
-        revise(input, drafts, edited, signer);
+        SettingsSigner signer = new SettingsSigner(ownKey.orElse(file));
+        revise(drafts, edited, signer);
         if (edited.isEmpty()) {
-            say("No document changed, so nothing was signed.");
+            terminal.say("No document changed, so nothing was signed.");
         } else if (ownKey.isPresent()) {
-            new PartialSigner(input, signer)
-                    .sign(file, edited, used -> demandSigner(input, signers, used))
-                    .forEach(this::say);
+            new PartialSigner(signer)
+                    .sign(file, edited, used -> demandSigner(signers, used))
+                    .forEach(terminal::say);
         } else {
-            say("You have not signed: no key in ~/.ssh is known to be a settings signer's.");
+            terminal.say("You have not signed: no key in ~/.ssh is known to be a settings signer's.");
         }
-        report(input, signers);
+        report(signers);
         return Exit.DONE;
     }
 
@@ -131,7 +110,7 @@ public final class SettingsEditCommand implements Callable<Integer> {
             if (noEdit || changed) {
                 edited.add(i);
             } else if (SettingsDraft.validSignatures(document).isEmpty()) {
-                say(
+                terminal.say(
                         document.id()
                                 + " has no valid signature and was left as it is. To sign it, read it and run this command with --no-edit.");
             }
@@ -140,57 +119,53 @@ public final class SettingsEditCommand implements Callable<Integer> {
     }
 
     /** As Git does it: the variable is a command line, so it may have arguments, and the file name stays one word. */
-    private void openEditor(SettingsInput input) {
+    private void openEditor() {
         Programs programs = Programs.ofProcess();
         String editor = Stream.of("VISUAL", "EDITOR")
-                .map(name -> environment.getOrDefault(name, ""))
+                .map(name -> user.environment().getOrDefault(name, ""))
                 .filter(value -> !value.isBlank())
                 .findFirst()
                 .orElse(programs.defaultEditor());
         try {
-            int exit = new ProcessBuilder(
+            int exit = new ProgramCall(
                             programs.commandLine(editor, file.toAbsolutePath().toString()))
-                    .inheritIO()
-                    .start()
-                    .waitFor();
+                    .runAttached();
             if (exit != 0) {
-                throw input.wrong("the editor `" + editor + "` ended with exit code " + exit
+                throw UserError.badInput("the editor `" + editor + "` ended with exit code " + exit
                         + ", so nothing was signed; set EDITOR, or edit the file first and add --no-edit");
             }
         } catch (IOException e) {
-            throw input.wrong("cannot start the editor `" + editor + "`: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw input.wrong("interrupted while the editor ran");
+            throw UserError.badInput("cannot start the editor `" + editor + "`: " + e.getMessage());
         }
     }
 
-    private List<SettingsDocument> documents(SettingsInput input) {
+    private List<SettingsDocument> documents() {
         try {
-            List<HasMetadata> objects = input.objects(file);
-            input.roster(file, objects).ifPresent(object -> input.read(file, object));
+            List<HasMetadata> objects = SettingsReader.objects(file);
+            SettingsReader.roster(file, objects).ifPresent(object -> SettingsReader.read(file, object));
             return objects.stream().map(new CanonicalSettings()::document).toList();
-        } catch (CommandLine.ParameterException e) {
-            throw input.wrong(
+        } catch (UserError e) {
+            throw UserError.badInput(
                     e.getMessage() + "\nThe file has your edits and is not signed. Correct it with this command.");
         }
     }
 
     private Optional<Path> ownKey(Optional<EditSigners> signers) {
-        return Optional.ofNullable(key)
-                .or(() -> signers.flatMap(known -> known.ownKey(environment)).map(UserKey::file));
+        return key.file()
+                .or(() -> signers.flatMap(known -> known.ownKey(user.environment()))
+                        .map(UserKey::file));
     }
 
-    private void demandSigner(SettingsInput input, Optional<EditSigners> signers, SshPublicKey used) {
+    private void demandSigner(Optional<EditSigners> signers, SshPublicKey used) {
         signers.filter(known -> known.basis() != EditSigners.Basis.EDITED && !known.accepts(used))
                 .ifPresent(known -> {
-                    throw input.wrong("the key " + used.fingerprint() + " belongs to no settings signer of "
+                    throw UserError.badInput("the key " + used.fingerprint() + " belongs to no settings signer of "
                             + known.document().id() + "; sign with another: " + signCommand());
                 });
     }
 
-    private void revise(SettingsInput input, List<SettingsDraft> drafts, List<Integer> edited, SettingsSigner writer) {
-        String text = input.text(file);
+    private void revise(List<SettingsDraft> drafts, List<Integer> edited, SettingsSigner writer) {
+        String text = SettingsReader.text(file);
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < drafts.size(); i++) {
             SettingsDraft draft = drafts.get(i);
@@ -203,51 +178,46 @@ public final class SettingsEditCommand implements Callable<Integer> {
                 revised = revised.flatMap(it -> SignatureInsertion.insert(it, index, valid));
             }
             SettingsDocument.Id id = draft.document().id();
-            text = revised.orElseThrow(() -> input.wrong(file + ": the layout of " + id
+            text = revised.orElseThrow(() -> UserError.badInput(file + ": the layout of " + id
                     + " cannot be edited line by line; write its spec as indented lines"));
             lines.add(id.kind() + " " + id.name() + " is now version " + draft.version()
                     + (draft.staleSignatures() == 0 ? "" : "; old signatures removed: " + draft.staleSignatures()));
         }
         if (!lines.isEmpty()) {
             writer.write(file, text);
-            lines.forEach(this::say);
+            lines.forEach(terminal::say);
         }
     }
 
-    private void report(SettingsInput input, Optional<EditSigners> signers) {
+    private void report(Optional<EditSigners> signers) {
         if (signers.isEmpty()) {
-            say("The roster in force was not found. To see who must still sign, name its file with --roster.");
+            terminal.say("The roster in force was not found. To see who must still sign, name its file with --roster.");
             return;
         }
         if (signers.get().basis() == EditSigners.Basis.FIRST) {
-            say("This is a first roster: its fingerprint must be the installation's rosterPin.");
+            terminal.say("This is a first roster: its fingerprint must be the installation's rosterPin.");
         }
         if (signers.get().basis() == EditSigners.Basis.EDITED) {
-            say(
+            terminal.say(
                     "The roster's own signatures count under its previous version. To check them, give that with --roster.");
             return;
         }
-        List<String> missing = documents(input).stream()
+        List<String> missing = documents().stream()
                 .flatMap(document ->
                         signers.get().missing(document).stream().map(why -> "  " + document.id() + ": " + why))
                 .toList();
         if (LocalPaths.withSlashes(file.toAbsolutePath()).contains("/.holdpoint/settings")) {
-            say("Commit the file, and open a pull request. Holdpoint's comment there says who must sign.");
+            terminal.say("Commit the file, and open a pull request. Holdpoint's comment there says who must sign.");
         } else if (missing.isEmpty()) {
-            say("No signature is missing. Apply it: kubectl apply --server-side -f " + ShellWord.of(file));
+            terminal.say("No signature is missing. Apply it: kubectl apply --server-side -f " + ShellWord.of(file));
         } else {
-            say("Still missing:");
-            missing.forEach(this::say);
-            say("Each signer runs: " + signCommand());
+            terminal.say("Still missing:");
+            missing.forEach(terminal::say);
+            terminal.say("Each signer runs: " + signCommand());
         }
     }
 
     private String signCommand() {
         return "holdpoint settings sign -f " + ShellWord.of(file);
-    }
-
-    private void say(String line) {
-        spec.commandLine().getOut().println(line);
-        spec.commandLine().getOut().flush();
     }
 }

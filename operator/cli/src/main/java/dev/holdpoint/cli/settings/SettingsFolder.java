@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.settings;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.LocalPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +17,7 @@ public final class SettingsFolder {
     private SettingsFolder() {}
 
     /** In the order of their paths. For the folder that {@code init} writes, these are the files of its {@code settings}. */
-    public static List<Path> files(SettingsInput input, Path path) {
+    public static List<Path> files(Path path) {
         if (!Files.isDirectory(path)) {
             return List.of(path);
         }
@@ -32,12 +33,12 @@ public final class SettingsFolder {
                     .sorted()
                     .toList();
             if (files.isEmpty() || files.size() > MAX_FILES) {
-                throw input.wrong(folder + " has " + (files.isEmpty() ? "no" : "more than " + MAX_FILES)
+                throw UserError.badInput(folder + " has " + (files.isEmpty() ? "no" : "more than " + MAX_FILES)
                         + " YAML files; name the folder with the settings");
             }
             return files;
         } catch (IOException | UncheckedIOException e) {
-            throw input.wrong("cannot read the folder " + folder + ": " + e.getMessage());
+            throw UserError.badInput("cannot read the folder " + folder + ": " + e.getMessage());
         }
     }
 

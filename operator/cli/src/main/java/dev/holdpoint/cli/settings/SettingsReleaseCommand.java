@@ -2,37 +2,30 @@ package dev.holdpoint.cli.settings;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.admission.policy.Hardening;
 import dev.holdpoint.admission.policy.Profile;
 import dev.holdpoint.admission.policy.RuleText;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Mappers;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.ports.Installation;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code settings release}: what people sign for when Holdpoint itself is installed or upgraded. */
 @Command(
         name = "release",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints the spec.releases entry of a ChangePolicy for an installation: its image, and a digest of its admission policies and CRDs.",
             "Exit 0; 2 for bad input, as when the rules are not those of this release."
         })
-public final class SettingsReleaseCommand implements Callable<Integer> {
-    private static final YAMLMapper YAML = new YAMLMapper();
+public final class SettingsReleaseCommand extends CliCommand {
     private static final String RULE = "ValidatingAdmissionPolicy";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(
             names = "-f",
@@ -42,52 +35,50 @@ public final class SettingsReleaseCommand implements Callable<Integer> {
     private Path file;
 
     @Override
-    public Integer call() {
-        SettingsInput input = new SettingsInput(spec);
-        List<JsonNode> objects = objects(input);
+    protected int run() {
+        List<JsonNode> objects = objects();
         boolean ruled =
                 objects.stream().anyMatch(object -> object.path("kind").asText().equals(RULE));
         Profile profile = ruled ? Profile.API : Profile.STATIC;
         List<String> problems = RuleText.problems(objects, profile);
         if (!problems.isEmpty()) {
-            throw input.wrong(file + " does not hold what this release installs: " + String.join("; ", problems)
+            throw UserError.badInput(file + " does not hold what this release installs: " + String.join("; ", problems)
                     + ". Use the command of that release");
         }
-        spec.commandLine()
-                .getOut()
-                .println("releases:\n- image: " + image(input, objects) + "\n  rules: "
-                        + RuleText.digest(objects).hex());
+        terminal.print(List.of(
+                "releases:",
+                "- image: " + image(objects),
+                "  rules: " + RuleText.digest(objects).hex()));
         say(objects, profile);
         return Exit.DONE;
     }
 
     /** A digest says nothing to whoever signs it: who installs, and whose webhooks may come between, does. */
     private void say(List<JsonNode> objects, Profile profile) {
-        PrintWriter out = spec.commandLine().getOut();
         RuleText.chosen(objects, profile)
-                .forEach((name, values) -> out.println(
+                .forEach((name, values) -> terminal.say(
                         "# " + name + ": " + (values.replace("'", "").isEmpty() ? "none" : values)));
         if (Hardening.of(objects) == Hardening.Audit) {
-            out.println("# hardening: Audit");
+            terminal.say("# hardening: Audit");
         }
         if (profile == Profile.STATIC) {
-            out.println("# Kinds alone: the rules are files beside the API server, which no installer writes.");
+            terminal.say("# Kinds alone: the rules are files beside the API server, which no installer writes.");
         }
     }
 
-    private List<JsonNode> objects(SettingsInput input) {
-        try (var documents = YAML.readerFor(JsonNode.class).<JsonNode>readValues(input.bytes(file))) {
+    private List<JsonNode> objects() {
+        try (var documents = Mappers.YAML.readerFor(JsonNode.class).<JsonNode>readValues(SettingsReader.bytes(file))) {
             return documents.readAll().stream().filter(JsonNode::isObject).toList();
         } catch (JsonProcessingException e) {
-            throw input.wrong(file + " is no YAML: " + e.getOriginalMessage() + " in line "
+            throw UserError.badInput(file + " is no YAML: " + e.getOriginalMessage() + " in line "
                     + e.getLocation().getLineNr());
         } catch (IOException e) {
-            throw input.wrong("cannot read " + file + ": " + e.getMessage());
+            throw UserError.badInput("cannot read " + file + ": " + e.getMessage());
         }
     }
 
     /** Of the canary, which says in the cluster what it is. */
-    private String image(SettingsInput input, List<JsonNode> objects) {
+    private String image(List<JsonNode> objects) {
         List<String> images = objects.stream()
                 .filter(object -> object.path("kind").asText().equals("Deployment")
                         && object.at("/metadata/name").asText().equals("canary"))
@@ -102,8 +93,8 @@ public final class SettingsReleaseCommand implements Callable<Integer> {
                 .distinct()
                 .toList();
         if (images.size() != 1) {
-            throw input.wrong(file + " needs the Deployment canary with one image, which its " + Installation.IMAGE
-                    + " names as well; found " + images);
+            throw UserError.badInput(file + " needs the Deployment canary with one image, which its "
+                    + Installation.IMAGE + " names as well; found " + images);
         }
         return images.getFirst();
     }

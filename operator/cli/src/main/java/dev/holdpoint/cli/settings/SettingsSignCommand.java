@@ -1,7 +1,9 @@
 package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
@@ -10,28 +12,20 @@ import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.proposal.FieldDifference;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code settings sign}: adds one person's signature to every document of a file or a folder. */
 @Command(
         name = "sign",
-        mixinStandardHelpOptions = true,
         description = "Signs every document in the file or folder and writes the signatures into the files."
                 + " Exit 0; 2 for bad input; 6 without ssh-keygen.")
-public final class SettingsSignCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class SettingsSignCommand extends CliCommand {
     @Option(
             names = "-f",
             required = true,
@@ -68,75 +62,75 @@ public final class SettingsSignCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        SettingsInput input = new SettingsInput(spec);
-        List<Path> files = SettingsFolder.files(input, file);
-        Optional<ApproverRoster> roster = input.roster(file, objects(input, files));
-        PrintWriter out = spec.commandLine().getOut();
-        Optional<Roster> named = roster.filter(any -> person != null).map(object -> input.read(file, object));
+    protected int run() {
+        List<Path> files = SettingsFolder.files(file);
+        Optional<ApproverRoster> roster = SettingsReader.roster(file, objects(files));
+        Optional<Roster> named = roster.filter(any -> person != null).map(object -> SettingsReader.read(file, object));
         Optional<Roster> ofFolder =
-                roster.filter(any -> Files.isDirectory(file)).map(object -> input.read(file, object));
-        Path own = key == null ? ownKey(input, files) : key;
-        show(objects(input, files), own);
-        new SettingsSigner(input, own, program)
+                roster.filter(any -> Files.isDirectory(file)).map(object -> SettingsReader.read(file, object));
+        Path own = key == null ? ownKey(files) : key;
+        show(objects(files), own);
+        new SettingsSigner(own, program)
                 .sign(files, signer -> {
-                    named.ifPresent(it -> demandTheirs(input, it, signer));
+                    named.ifPresent(it -> demandTheirs(it, signer));
                     // A later roster is signed under the previous one, which may have other keys.
-                    ofFolder.filter(it -> it.version() == 1).ifPresent(it -> demandListed(input, it, signer));
+                    ofFolder.filter(it -> it.version() == 1).ifPresent(it -> demandListed(it, signer));
                 })
-                .forEach(out::println);
-        ofFolder.map(it -> MissingSignatures.of(objects(input, files), it)).ifPresent(missing -> {
-            out.println(missing.isEmpty() ? "No signature is missing under this roster." : "Still missing:");
-            missing.forEach(line -> out.println("  " + line));
+                .forEach(terminal::say);
+        ofFolder.map(it -> MissingSignatures.of(objects(files), it)).ifPresent(missing -> {
+            terminal.say(missing.isEmpty() ? "No signature is missing under this roster." : "Still missing:");
+            missing.forEach(line -> terminal.say("  " + line));
         });
-        out.flush();
         return Exit.DONE;
     }
 
     /** On standard error, where a passphrase is asked for next. */
     private void show(List<HasMetadata> objects, Path own) {
-        PrintWriter err = spec.commandLine().getErr();
         Optional<UserKey> known = UserKey.read(own).ok();
         for (HasMetadata object : objects) {
             SettingsDocument document = new CanonicalSettings().document(object);
             if (known.filter(it -> SettingsSigner.signedBy(document, it.key())).isEmpty()) {
-                err.println(Sentences.visible("To sign: " + document.id()));
+                terminal.note(Sentences.visible("To sign: " + document.id()));
                 FieldDifference.of(Optional.empty(), object)
-                        .forEach(line -> err.println(Sentences.visible(" " + line.substring(1))));
+                        .forEach(line -> terminal.note(Sentences.visible(" " + line.substring(1))));
             }
         }
-        err.flush();
     }
 
-    private Path ownKey(SettingsInput input, List<Path> files) {
+    private Path ownKey(List<Path> files) {
         Path anchor = files.stream()
-                .filter(one -> input.roster(one, input.objects(one)).isPresent())
+                .filter(one ->
+                        SettingsReader.roster(one, SettingsReader.objects(one)).isPresent())
                 .findFirst()
                 .orElse(files.getFirst());
-        List<SettingsDraft> drafts = SettingsDraft.documents(input.text(anchor)).stream()
+        List<SettingsDraft> drafts = SettingsDraft.documents(SettingsReader.text(anchor)).stream()
                 .map(document -> SettingsDraft.of(anchor, document, List.of(), false))
                 .toList();
-        return EditSigners.find(input, Optional.empty(), anchor, drafts)
-                .orElseThrow(() -> input.wrong(
+        return EditSigners.find(Optional.empty(), anchor, drafts)
+                .orElseThrow(() -> UserError.badInput(
                         "there is no roster in or beside " + file + " in which to find your key; name it with --key"))
                 .ownKey(environment)
                 .map(UserKey::file)
-                .orElseThrow(() -> input.wrong("no key in ~/.ssh belongs to a settings signer; name yours with --key"));
+                .orElseThrow(() ->
+                        UserError.badInput("no key in ~/.ssh belongs to a settings signer; name yours with --key"));
     }
 
-    private static List<HasMetadata> objects(SettingsInput input, List<Path> files) {
-        return files.stream().flatMap(one -> input.objects(one).stream()).toList();
+    private static List<HasMetadata> objects(List<Path> files) {
+        return files.stream()
+                .flatMap(one -> SettingsReader.objects(one).stream())
+                .toList();
     }
 
-    private void demandTheirs(SettingsInput input, Roster roster, SshPublicKey signer) {
+    private void demandTheirs(Roster roster, SshPublicKey signer) {
         if (roster.person(person).filter(named -> has(named, signer)).isEmpty()) {
-            throw input.wrong("the key " + signer.fingerprint() + " is not " + person + "'s on the roster in " + file);
+            throw UserError.badInput(
+                    "the key " + signer.fingerprint() + " is not " + person + "'s on the roster in " + file);
         }
     }
 
-    private void demandListed(SettingsInput input, Roster roster, SshPublicKey signer) {
+    private void demandListed(Roster roster, SshPublicKey signer) {
         if (roster.content().people().stream().noneMatch(one -> has(one, signer))) {
-            throw input.wrong("the key " + signer.fingerprint() + " is not on the roster in " + file
+            throw UserError.badInput("the key " + signer.fingerprint() + " is not on the roster in " + file
                     + ", so its signatures would not count; pass another with --key");
         }
     }

@@ -2,7 +2,9 @@ package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.FileAccess;
+import dev.holdpoint.cli.host.ProgramCall;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignatureCheck;
@@ -32,7 +34,6 @@ import java.util.function.Consumer;
  * devices work as they do there. One call signs all documents, so it asks for a passphrase once.
  */
 public final class SettingsSigner {
-    private final SettingsInput input;
     private final Path key;
     private final String program;
     private final CanonicalSettings texts = new CanonicalSettings();
@@ -40,12 +41,11 @@ public final class SettingsSigner {
     /** @param index of the document in its file */
     private record Entry(Path file, int index, SettingsDocument document) {}
 
-    public SettingsSigner(SettingsInput input, Path key) {
-        this(input, key, "ssh-keygen");
+    public SettingsSigner(Path key) {
+        this(key, "ssh-keygen");
     }
 
-    SettingsSigner(SettingsInput input, Path key, String program) {
-        this.input = input;
+    SettingsSigner(Path key, String program) {
         this.key = key;
         this.program = program;
     }
@@ -60,7 +60,7 @@ public final class SettingsSigner {
         Map<Path, String> read = new HashMap<>();
         List<Entry> entries = new ArrayList<>();
         for (Path file : files) {
-            read.put(file, input.text(file));
+            read.put(file, SettingsReader.text(file));
             entries.addAll(entries(file));
         }
         // A hardware key needs a touch for each signature, so documents that it signed before are left out.
@@ -86,7 +86,7 @@ public final class SettingsSigner {
                     entry.file(),
                     SignatureInsertion.insert(
                                     edited.getOrDefault(entry.file(), read.get(entry.file())), entry.index(), armored)
-                            .orElseThrow(() -> input.wrong(entry.file() + ": the layout of " + document.id()
+                            .orElseThrow(() -> UserError.badInput(entry.file() + ": the layout of " + document.id()
                                     + " cannot be edited line by line; write its spec as indented lines, or add this item to"
                                     + " spec.signatures yourself:\n" + armored)));
             lines.add("signed " + document.id() + ", fingerprint " + document.fingerprint() + ", with "
@@ -98,12 +98,12 @@ public final class SettingsSigner {
 
     private List<Entry> entries(Path file) {
         List<Entry> entries = new ArrayList<>();
-        for (HasMetadata object : input.objects(file)) {
+        for (HasMetadata object : SettingsReader.objects(file)) {
             if (object instanceof ChangePolicy policy) {
                 Calendars.problem(policy.getSpec())
                         .or(() -> new CelRules().problem(policy.getSpec()))
                         .ifPresent(why -> {
-                            throw input.wrong(file + ": ChangePolicy "
+                            throw UserError.badInput(file + ": ChangePolicy "
                                     + policy.getMetadata().getName() + ": " + why);
                         });
             }
@@ -125,7 +125,7 @@ public final class SettingsSigner {
         return switch (SshSignature.check(armored, document.canonical(), SettingsDocument.NAMESPACE)) {
             case SignatureCheck.Good(var signer, var presence) -> signer;
             case SignatureCheck.Bad(var reason) ->
-                throw input.wrong("what ssh-keygen made with " + key + " would not count: " + reason);
+                throw UserError.badInput("what ssh-keygen made with " + key + " would not count: " + reason);
         };
     }
 
@@ -142,8 +142,8 @@ public final class SettingsSigner {
                                 entries.get(i).document().canonical())
                         .toString());
             }
-            if (start(command).waitFor() != 0) {
-                throw input.wrong("ssh-keygen could not sign with " + key);
+            if (run(command) != 0) {
+                throw UserError.badInput("ssh-keygen could not sign with " + key);
             }
             Map<Entry, String> signatures = new HashMap<>();
             for (int i = 0; i < entries.size(); i++) {
@@ -152,16 +152,13 @@ public final class SettingsSigner {
             return signatures;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot hand the text to ssh-keygen", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw input.wrong("interrupted while ssh-keygen ran");
         }
     }
 
     /** Its questions (passphrase, touch) and errors go straight to the terminal. */
-    private Process start(List<String> command) {
+    private int run(List<String> command) {
         try {
-            return new ProcessBuilder(command).inheritIO().start();
+            return new ProgramCall(command).runAttached();
         } catch (IOException e) {
             throw new Stalled(
                     program + " cannot be started; install OpenSSH, or put it on the PATH: " + e.getMessage(), e);
@@ -177,7 +174,7 @@ public final class SettingsSigner {
             FileAccess.copyMode(target, next);
             Files.move(next, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw input.wrong("cannot write " + file + ", which is as it was: "
+            throw UserError.badInput("cannot write " + file + ", which is as it was: "
                     + e.getClass().getSimpleName() + " " + e.getMessage());
         }
     }

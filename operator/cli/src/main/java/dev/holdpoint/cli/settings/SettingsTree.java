@@ -4,7 +4,6 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.settings.proposal.SettingsSet;
@@ -23,24 +22,22 @@ import java.util.TreeSet;
 
 /** Writes documents into a settings folder, in the layout that {@code init} uses. */
 public final class SettingsTree {
-    private final SettingsInput input;
     private final Path folder;
     private final ApproverRoster people;
     private final Map<String, DocumentEditor> editors = new HashMap<>();
     private final Set<Path> touched = new TreeSet<>();
 
     /** Takes the folder's valid files, and the roster in force. */
-    public SettingsTree(SettingsInput input, Path folder, Collection<Path> files, ApproverRoster people) {
-        this.input = input;
+    public SettingsTree(Path folder, Collection<Path> files, ApproverRoster people) {
         this.folder = folder;
         this.people = people;
         files.forEach(this::index);
     }
 
     private void index(Path file) {
-        List<HasMetadata> objects = input.objects(file);
+        List<HasMetadata> objects = SettingsReader.objects(file);
         for (int i = 0; i < objects.size(); i++) {
-            editors.put(SettingsSet.key(objects.get(i)), new DocumentEditor(input, file, i, people));
+            editors.put(SettingsSet.key(objects.get(i)), new DocumentEditor(file, i, people));
         }
     }
 
@@ -62,8 +59,7 @@ public final class SettingsTree {
                                         ((CustomResource<?, ?>) object).getSpec())));
         DocumentEditor editor = find(object).orElseThrow();
         if (!SettingsSet.same(editor.object(), object)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "nothing was signed: two files in " + folder + " have one name on this disk; rename one");
         }
         touched.add(editor.file());
@@ -84,13 +80,13 @@ public final class SettingsTree {
     public void add(String path, String text) {
         Path file = folder.resolve(path);
         String before = editors.values().stream().anyMatch(it -> it.file().equals(file))
-                ? input.text(file).stripTrailing() + "\n---\n"
+                ? SettingsReader.text(file).stripTrailing() + "\n---\n"
                 : "";
         try {
             Files.createDirectories(file.getParent());
             Files.writeString(file, before + text);
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot write " + file + "; check that you can write there");
+            throw UserError.badInput("cannot write " + file + "; check that you can write there");
         }
         touched.add(file);
         index(file);

@@ -1,7 +1,9 @@
 package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
@@ -9,28 +11,20 @@ import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code settings verify}: whether each document has the signatures that it needs, and whose are missing. */
 @Command(
         name = "verify",
-        mixinStandardHelpOptions = true,
         description = {
             "Checks that every document in the file has enough signatures, and lists whose are missing.",
             "Exit 0 when all have, 4 when not, 2 for bad input."
         })
-public final class SettingsVerifyCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class SettingsVerifyCommand extends CliCommand {
     @Option(names = "-f", required = true, paramLabel = "FILE", description = "YAML, one or more documents")
     private Path file;
 
@@ -46,19 +40,18 @@ public final class SettingsVerifyCommand implements Callable<Integer> {
     private final CanonicalSettings texts = new CanonicalSettings();
 
     @Override
-    public Integer call() {
-        SettingsInput input = new SettingsInput(spec);
-        Optional<Sha256> pinned = input.digest("--root", root);
-        List<HasMetadata> objects = input.objects(file);
-        Optional<ApproverRoster> inForce = Optional.ofNullable(rosterFile).map(input::roster);
-        Optional<ApproverRoster> inFile = input.roster(file, objects);
+    protected int run() {
+        Optional<Sha256> pinned = SettingsReader.digest("--root", root);
+        List<HasMetadata> objects = SettingsReader.objects(file);
+        Optional<ApproverRoster> inForce = Optional.ofNullable(rosterFile).map(SettingsReader::roster);
+        Optional<ApproverRoster> inFile = SettingsReader.roster(file, objects);
         if (inForce.isEmpty() && inFile.isEmpty()) {
-            throw input.wrong("whose signatures count, a roster says: give the one in force with --roster");
+            throw UserError.badInput("whose signatures count, a roster says: give the one in force with --roster");
         }
         boolean all = true;
-        Optional<Roster> roster = inForce.map(object -> input.read(rosterFile, object));
+        Optional<Roster> roster = inForce.map(object -> SettingsReader.read(rosterFile, object));
         if (inFile.isPresent()) {
-            Roster next = input.read(file, inFile.get());
+            Roster next = SettingsReader.read(file, inFile.get());
             Standing standing = inForce.isPresent()
                     ? SignaturePolicy.nextRoster(
                             texts.document(inFile.get()), next, texts.document(inForce.get()), roster.orElseThrow())
@@ -76,26 +69,24 @@ public final class SettingsVerifyCommand implements Callable<Integer> {
                 all &= say(document, SignaturePolicy.settings(document, Optional.empty(), roster.orElseThrow()), false);
             }
         }
-        spec.commandLine().getOut().flush();
         return all ? Exit.DONE : Exit.REFUSED;
     }
 
     private boolean say(SettingsDocument document, Standing standing, boolean unpinned) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(document.id());
-        out.println("  fingerprint " + document.fingerprint());
+        terminal.say(document.id().toString());
+        terminal.say("  fingerprint " + document.fingerprint());
         return switch (standing) {
             case Standing.InForce(var signers) -> {
                 String signed =
                         signers.isEmpty() ? "it was in force already" : "signed by " + String.join(", ", signers);
-                out.println("  "
+                terminal.say("  "
                         + (unpinned
                                 ? "signed by all its members; in force where this fingerprint is pinned" + " (--root)"
                                 : "in force: " + signed));
                 yield true;
             }
             case Standing.NotInForce(var reasons) -> {
-                reasons.forEach(reason -> out.println("  not in force: " + reason));
+                reasons.forEach(reason -> terminal.say("  not in force: " + reason));
                 yield false;
             }
         };

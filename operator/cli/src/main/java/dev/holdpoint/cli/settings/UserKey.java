@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.settings;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.check.InputFiles;
-import dev.holdpoint.cli.check.PlanOptions.BadInput;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.approval.SshPublicKey;
@@ -39,7 +39,7 @@ public record UserKey(Path file, SshPublicKey key) {
                 case Parsed.Ok<SshPublicKey>(var key) -> new Parsed.Ok<>(new UserKey(file, key));
                 case Parsed.Bad<SshPublicKey>(var reason) -> new Parsed.Bad<>(file + ": " + reason);
             };
-        } catch (BadInput e) {
+        } catch (UserError e) {
             return new Parsed.Bad<>(e.getMessage());
         }
     }

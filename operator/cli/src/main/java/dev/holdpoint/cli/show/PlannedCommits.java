@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.show;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.GitWork;
@@ -19,17 +18,15 @@ record PlannedCommits(ChangeRemote remote) {
         if (origin.source().equals(commit)) {
             return true;
         }
-        if (remote.git().run("rev-parse", "--is-shallow-repository").strip().equals("true")) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+        if (remote.git().value("rev-parse", "--is-shallow-repository").equals("true")) {
+            throw UserError.badInput(
                     "this clone is shallow, so its commit cannot be compared with the planned one. Run `git fetch --unshallow`, or check out the whole history");
         }
         if (remote.local().commit(origin.source()).isEmpty()) {
             return false;
         }
         String base = remote.fetch(origin.baseRef().substring("refs/heads/".length()))
-                .orElseThrow(() ->
-                        new UserError(Exit.BAD_INPUT, remote.name() + " lacks the base branch " + origin.baseRef()));
+                .orElseThrow(() -> UserError.badInput(remote.name() + " lacks the base branch " + origin.baseRef()));
         Optional<String> planned = mergedTree(base, origin.source());
         return planned.isPresent() && planned.equals(mergedTree(base, commit));
     }
@@ -37,8 +34,7 @@ record PlannedCommits(ChangeRemote remote) {
     private Optional<String> mergedTree(String base, String commit) {
         GitWork.Result merged = remote.git().attempt("merge-tree", "--write-tree", base, commit);
         if (merged.exit() > CONFLICT) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     "cannot compare commits with `git merge-tree`, which needs Git 2.38 or later: " + merged.said());
         }
         return merged.exit() == CONFLICT

@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.show;
 
 import dev.holdpoint.cli.ChangeName;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.PullRequestName;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeRemote;
@@ -34,8 +33,7 @@ record PreviewSearch(ChangeRemote remote, String given, Optional<String> stack, 
         if (stack.isEmpty()
                 && PullRequestName.parse(given).isPresent()
                 && (changes.size() > 1 || changes.stream().anyMatch(ChangeResolver::isOneOfSeveral))) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "this pull request has a plan for each of its stacks; choose one with --stack");
+            throw UserError.badInput("this pull request has a plan for each of its stacks; choose one with --stack");
         }
         for (ChangeName change : changes) {
             Optional<Found> found = remote.fetch(change.branch())
@@ -64,7 +62,7 @@ record PreviewSearch(ChangeRemote remote, String given, Optional<String> stack, 
                     .file(preview.head(), preview.change().folder() + name)
                     .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
         } catch (Clone.Odd e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read " + e.file() + ": " + e.getMessage());
+            throw UserError.badInput("cannot read " + e.file() + ": " + e.getMessage());
         }
     }
 }

@@ -1,7 +1,8 @@
 package dev.holdpoint.cli.show;
 
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.ChangeResolver;
@@ -14,28 +15,20 @@ import dev.holdpoint.review.text.Sentences;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code show CHANGE}: prints a file of a change's current preview. It needs no access to the cluster. */
 @Command(
-        mixinStandardHelpOptions = true,
         description =
                 "Prints the review of an open change from a clone, or its plan as redacted JSON for other tools."
                         + " Exit 0: printed; 5: there is no plan yet, or none for the commit; 6: the plan JSON is not published.")
-public final class ShowCommand implements Callable<Integer> {
+public final class ShowCommand extends CliCommand {
     private static final Duration POLL = Duration.ofSeconds(10);
 
-    private final Consumer<Duration> pause;
-
-    @Spec
-    private CommandSpec spec;
+    private final Poller.Time time;
 
     @Parameters(paramLabel = "CHANGE", description = ChangeResolver.CHANGE)
     private String change;
@@ -76,56 +69,52 @@ public final class ShowCommand implements Callable<Integer> {
     private String remote = "origin";
 
     public ShowCommand() {
-        this(Pause::of);
+        this(Poller.Time.SYSTEM);
     }
 
-    ShowCommand(Consumer<Duration> pause) {
-        this.pause = pause;
+    ShowCommand(Poller.Time time) {
+        this.time = time;
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            if (planJson && diff) {
-                throw new UserError(Exit.BAD_INPUT, "give either --plan-json or --diff");
-            }
-            Clone local = new Clone(clone);
-            if (local.git().attempt("remote", "get-url", "--", remote).exit() != 0) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        clone + " is not a Git clone with the remote " + remote + "; see --clone and --remote");
-            }
-            PreviewSearch search = new PreviewSearch(
-                    new ChangeRemote(local, remote), change, Optional.ofNullable(stack), commit(local));
-            spec.commandLine().getOut().print(text(search, await(search)));
-            spec.commandLine().getOut().flush();
-            return Exit.DONE;
-        });
+    protected int run() {
+        if (planJson && diff) {
+            throw UserError.badInput("give either --plan-json or --diff");
+        }
+        Clone local = new Clone(clone);
+        if (!local.git().succeeds("remote", "get-url", "--", remote)) {
+            throw UserError.badInput(
+                    clone + " is not a Git clone with the remote " + remote + "; see --clone and --remote");
+        }
+        PreviewSearch search =
+                new PreviewSearch(new ChangeRemote(local, remote), change, Optional.ofNullable(stack), commit(local));
+        terminal.data(text(search, await(search)));
+        return Exit.DONE;
     }
 
     private Optional<String> commit(Clone local) {
         return Optional.ofNullable(commit == null && (planJson || wait) ? "HEAD" : commit)
-                .map(name -> local.commit(name)
-                        .orElseThrow(() -> new UserError(Exit.BAD_INPUT, "this clone has no commit " + name)));
+                .map(name ->
+                        local.commit(name).orElseThrow(() -> UserError.badInput("this clone has no commit " + name)));
     }
 
     private PreviewSearch.Found await(PreviewSearch search) {
         String said = "";
-        for (long left = wait ? timeout : 0; ; left -= POLL.toSeconds()) {
+        Poller poller = new Poller(POLL, Duration.ofSeconds(wait ? timeout : 0), time);
+        while (true) {
             switch (said.isEmpty() ? search.look() : lookAgain(search)) {
                 case PreviewSearch.Found found -> {
                     return found;
                 }
                 case PreviewSearch.NotYet(var why) -> {
-                    if (left <= 0) {
-                        throw new UserError(Exit.UNAVAILABLE, why);
+                    if (poller.isOver()) {
+                        throw UserError.unavailable(why);
                     }
                     if (!why.equals(said)) {
-                        spec.commandLine().getErr().println("Waiting: " + why + ".");
-                        spec.commandLine().getErr().flush();
+                        terminal.note("Waiting: " + why + ".");
                     }
                     said = why;
-                    pause.accept(Duration.ofSeconds(Math.min(left, POLL.toSeconds())));
+                    poller.again();
                 }
             }
         }
@@ -144,8 +133,7 @@ public final class ShowCommand implements Callable<Integer> {
         if (planJson) {
             return search.file(preview, PublishedPlan.FILE)
                     .orElseThrow(
-                            () -> new UserError(
-                                    Exit.STALLED,
+                            () -> UserError.stalled(
                                     preview.change() + " has no " + PublishedPlan.FILE
                                             + ". Its stack must set `publishPlanJson: true`; if it does, the review's notes say why the file is missing"));
         }

@@ -1,9 +1,8 @@
 package dev.holdpoint.cli.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.host.Programs;
@@ -21,7 +20,6 @@ import java.util.Optional;
 
 /** Reads a stack's existing state in the user's checkout, as the command of {@link ImportCommandLine} would. */
 record CheckoutStates(Path root, Map<String, String> environment) {
-
     StateFile read(StackSpec stack) {
         Optional<String> file = ImportCommandLine.file(stack);
         if (file.isPresent()) {
@@ -29,10 +27,8 @@ record CheckoutStates(Path root, Map<String, String> environment) {
         }
         Path folder = resolve(Objects.requireNonNullElse(stack.path, ""));
         if (!Files.isDirectory(folder)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "there is no folder " + Sentences.visible(folder.toString())
-                            + ". Go to the repository's root, or name it with --checkout.");
+            throw UserError.badInput("there is no folder " + Sentences.visible(folder.toString())
+                    + ". Go to the repository's root, or name it with --checkout.");
         }
         try {
             if (stack.terragrunt == null) {
@@ -40,18 +36,15 @@ record CheckoutStates(Path root, Map<String, String> environment) {
             }
             return StateFile.of(Sentences.visible(stack.existingState), pull(stack, folder));
         } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "cannot pull the state in " + Sentences.visible(folder.toString()) + " ("
-                            + e.getClass().getSimpleName() + "). Run `init` there.");
+            throw UserError.badInput("cannot pull the state in " + Sentences.visible(folder.toString()) + " ("
+                    + e.getClass().getSimpleName() + "). Run `init` there.");
         }
     }
 
     private Path resolve(String path) {
         return root.toAbsolutePath()
                 .resolve(LocalPaths.parse(path)
-                        .orElseThrow(() ->
-                                new UserError(Exit.BAD_INPUT, Sentences.visible(path) + " is no path on this system.")))
+                        .orElseThrow(() -> UserError.badInput(Sentences.visible(path) + " is no path on this system.")))
                 .normalize();
     }
 
@@ -61,7 +54,7 @@ record CheckoutStates(Path root, Map<String, String> environment) {
         if (!Files.exists(file)) {
             return;
         }
-        JsonNode backend = new ObjectMapper().readTree(file.toFile()).path("backend");
+        JsonNode backend = Mappers.JSON.readTree(file.toFile()).path("backend");
         Map<String, String> settings = new HashMap<>();
         addSettings("", backend.path("config"), settings);
         Optional<String> other = RemoteStateAddress.of(
@@ -70,8 +63,7 @@ record CheckoutStates(Path root, Map<String, String> environment) {
                 .filter(address -> !address.equals(stack.existingState));
         if (other.isPresent()) {
             // The other address is not shown, because a URL can contain a password.
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     Sentences.visible(folder + " is initialized for another backend than " + stack.existingState)
                             + ". Run `init -reconfigure` there with this stack's backend settings.");
         }
@@ -93,18 +85,15 @@ record CheckoutStates(Path root, Map<String, String> environment) {
                 ? ImportCommandLine.engine(stack, it -> programs.find(it).isPresent())
                 : "terragrunt";
         Path program = programs.find(name)
-                .orElseThrow(
-                        () -> new UserError(Exit.BAD_INPUT, name + " must pull this state, and is not on the PATH."));
+                .orElseThrow(() -> UserError.badInput(name + " must pull this state, and is not on the PATH."));
         EngineCall pull = EngineCall.run(
                 List.of(program.toAbsolutePath().toString(), "state", "pull", "-no-color"),
                 folder,
                 environment,
                 workspace(stack));
         if (pull.exit() != 0) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "`" + name + " state pull` failed in " + Sentences.visible(folder.toString()) + ":\n"
-                            + pull.indentedErrors() + "Run `init` there, with credentials that can read the backend.");
+            throw UserError.badInput("`" + name + " state pull` failed in " + Sentences.visible(folder.toString())
+                    + ":\n" + pull.indentedErrors() + "Run `init` there, with credentials that can read the backend.");
         }
         return pull.output();
     }

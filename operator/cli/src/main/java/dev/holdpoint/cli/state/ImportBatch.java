@@ -7,8 +7,9 @@ import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.ChangeOperation;
@@ -17,7 +18,6 @@ import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Opens the imports of several stacks of one repository, and prints one command that approves them. A stack that fails stops no other.
@@ -38,7 +37,7 @@ public final class ImportBatch {
 
     private final KubernetesClient client;
     private final StateClient cluster;
-    private final CommandSpec spec;
+    private final UserTerminal terminal;
     private final Request request;
     private final Set<String> left = new TreeSet<>();
     private int exit = Exit.DONE;
@@ -56,10 +55,10 @@ public final class ImportBatch {
      */
     public record Outcome(int exit, Set<String> left) {}
 
-    public ImportBatch(KubernetesClient client, CommandSpec spec, Request request) {
+    public ImportBatch(KubernetesClient client, UserTerminal terminal, Request request) {
         this.client = client;
         this.cluster = new StateClient(client);
-        this.spec = spec;
+        this.terminal = terminal;
         this.request = request;
     }
 
@@ -75,22 +74,23 @@ public final class ImportBatch {
                 states.put(name, reader.apply(stack));
             } catch (UserError e) {
                 if (earlier.containsKey(name)) {
-                    say(name + ": keeps its open import, which could not be compared with the existing state.");
+                    terminal.say(
+                            name + ": keeps its open import, which could not be compared with the existing state.");
                     imports.put(name, earlier.get(name));
                 } else {
                     fail(name, e);
                 }
             }
         }
-        StateOverlaps.among(states).forEach((name, why) -> fail(name, new UserError(Exit.REFUSED, why)));
+        StateOverlaps.among(states).forEach((name, why) -> fail(name, UserError.refused(why)));
         stacks.stream()
                 .filter(it -> !earlier.containsKey(it.getMetadata().getName()))
                 .forEach(this::deferForUpstreams);
         states.keySet().removeAll(left);
         states.forEach((name, state) -> attempt(name, () -> imports.put(name, open(name, state, earlier.get(name)))));
         if (!imports.isEmpty()) {
-            say("");
-            say("Planning the imports. From now on, do not apply these stacks with their old states.");
+            terminal.say("");
+            terminal.say("Planning the imports. From now on, do not apply these stacks with their old states.");
             printApproval(follow(imports));
         }
         return new Outcome(exit, left);
@@ -125,13 +125,12 @@ public final class ImportBatch {
 
     /** @param earlier the stack's open import, or null */
     private InfrastructureChange open(String stack, StateFile state, InfrastructureChange earlier) {
-        say("State of " + stack + ": " + state.summary());
+        terminal.say("State of " + stack + ": " + state.summary());
         if (earlier == null) {
             return new StateImport(stack, request.namespace(), null, request.reason()).open(cluster, state);
         }
         if (!state.digest().equals(earlier.getSpec().source.state.digest)) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "its open import has another state. If something still applies with the old state, stop it. The requester then runs: holdpoint cancel "
                             + ChangeName.of(earlier) + request.clusterFlags());
         }
@@ -140,16 +139,15 @@ public final class ImportBatch {
 
     /** Returns the imports that await approval. */
     private List<InfrastructureChange> follow(Map<String, InfrastructureChange> imports) {
-        ImportProgress progress = new ImportProgress(cluster, spec.commandLine().getOut());
         List<InfrastructureChange> reviewed = new ArrayList<>();
         Map<String, InfrastructureChange> waiting = new TreeMap<>(imports);
-        Instant end = Instant.now().plus(request.patience());
+        Poller poller = new Poller(POLL, request.patience());
         while (!waiting.isEmpty()) {
-            boolean late = !Instant.now().isBefore(end);
+            boolean late = poller.isOver();
             int before = waiting.size();
             for (String stack : List.copyOf(waiting.keySet())) {
                 attempt(stack, () -> {
-                    InfrastructureChange change = progress.reread(waiting.remove(stack));
+                    InfrastructureChange change = ChangeFinder.reread(cluster, waiting.remove(stack));
                     if (ImportProgress.isUnderWay(change) && !late) {
                         waiting.put(stack, change);
                     } else if (report(stack, change)) {
@@ -158,9 +156,9 @@ public final class ImportBatch {
                 });
             }
             if (waiting.size() < before) {
-                end = Instant.now().plus(request.patience());
+                poller = new Poller(POLL, request.patience());
             } else {
-                Pause.of(POLL);
+                poller.again();
             }
         }
         return reviewed;
@@ -178,7 +176,7 @@ public final class ImportBatch {
                             : "is planned once an approver runs: " + command);
             return false;
         }
-        say(stack + ": "
+        terminal.say(stack + ": "
                 + (command == null
                         ? ChangeState.phase(change) + ". " + ChangeState.message(change)
                         : "requires " + ImportProgress.approvals(change) + ". Review: "
@@ -190,10 +188,10 @@ public final class ImportBatch {
         if (reviewed.isEmpty()) {
             return;
         }
-        say("");
-        say("Each approver reads the reviews, then runs this in a clone:");
+        terminal.say("");
+        terminal.say("Each approver reads the reviews, then runs this in a clone:");
         for (int from = 0; from < reviewed.size(); from += PlanGroup.MAX_STACKS) {
-            say("  "
+            terminal.say("  "
                     + ImportApproval.command(
                             reviewed.subList(from, Math.min(reviewed.size(), from + PlanGroup.MAX_STACKS)),
                             request.checkout()));
@@ -208,24 +206,17 @@ public final class ImportBatch {
         } catch (Stalled e) {
             fail(stack, StateImport.denied(e));
         } catch (Unavailable e) {
-            fail(stack, new UserError(Exit.UNAVAILABLE, e.getMessage()));
+            fail(stack, UserError.unavailable(e.getMessage()));
         }
     }
 
     private void fail(String stack, UserError error) {
         left.add(stack);
-        exit = Math.max(exit, UserError.reported(spec, () -> {
-            throw error.about(stack);
-        }));
+        exit = Math.max(exit, terminal.report(error.about(stack)));
     }
 
     private void postpone(String stack, String why) {
         left.add(stack);
-        say(stack + ": " + why);
-    }
-
-    private void say(String line) {
-        spec.commandLine().getOut().println(line);
-        spec.commandLine().getOut().flush();
+        terminal.say(stack + ": " + why);
     }
 }

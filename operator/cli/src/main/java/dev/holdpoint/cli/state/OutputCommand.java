@@ -1,37 +1,27 @@
 package dev.holdpoint.cli.state;
 
-import dev.holdpoint.cli.ClusterOptions;
+import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.StandardOutput;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code output}. */
 @Command(
-        mixinStandardHelpOptions = true,
         description = {
             "Prints the outputs of a stack as `terraform output` does.",
             "The list hides sensitive values; NAME, -json and -raw print them.",
             "Exit 0; 2 for bad input or an unknown output; 4 without the right key; 6 without RBAC permission."
         })
-public final class OutputCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options = new ClusterOptions();
-
+public final class OutputCommand extends ClusterCommand {
     @Parameters(index = "0", paramLabel = "STACK", description = "name of the stack")
     private String stack;
 
@@ -71,17 +61,18 @@ public final class OutputCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            if (raw && (json || name == null)) {
-                throw new UserError(Exit.BAD_INPUT, "-raw needs the name of one output and excludes -json");
-            }
-            try (StateClient cluster = options.connect()) {
-                Outputs outputs = Outputs.of(new StateReader(cluster, stack, key).outputs(Duration.ofSeconds(wait)));
-                StandardOutput.write(stdout, text(outputs).getBytes(StandardCharsets.UTF_8));
-                return Exit.DONE;
-            }
-        });
+    protected void checkArguments() {
+        if (raw && (json || name == null)) {
+            throw UserError.badInput("-raw needs the name of one output and excludes -json");
+        }
+    }
+
+    @Override
+    protected int run(KubernetesClient client) {
+        Outputs outputs =
+                Outputs.of(new StateReader(new StateClient(client), stack, key).outputs(Duration.ofSeconds(wait)));
+        StandardOutput.write(stdout, text(outputs).getBytes(StandardCharsets.UTF_8));
+        return Exit.DONE;
     }
 
     private String text(Outputs outputs) {
@@ -89,7 +80,7 @@ public final class OutputCommand implements Callable<Integer> {
             return raw ? outputs.raw(name) : json ? outputs.json(name) : outputs.text(name);
         }
         if (!json && outputs.isEmpty()) {
-            spec.commandLine().getErr().println("The state of " + stack + " has no outputs.");
+            terminal.note("The state of " + stack + " has no outputs.");
         }
         return json ? outputs.json() : outputs.text();
     }

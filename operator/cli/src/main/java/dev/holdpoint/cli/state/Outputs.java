@@ -12,7 +12,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.StateStore;
@@ -100,17 +99,14 @@ final class Outputs {
         if (value.isTextual() || value.isBoolean()) {
             return value.asText();
         }
-        throw new UserError(
-                Exit.BAD_INPUT, "-raw prints only strings, numbers and bools, and " + name + " is none; use -json");
+        throw UserError.badInput("-raw prints only strings, numbers and bools, and " + name + " is none; use -json");
     }
 
     private JsonNode named(String name) {
         JsonNode output = byName.get(name);
         if (output == null) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "the state has no output " + name
-                            + (isEmpty() ? "" : "; it has " + String.join(", ", byName.keySet())));
+            throw UserError.badInput("the state has no output " + name
+                    + (isEmpty() ? "" : "; it has " + String.join(", ", byName.keySet())));
         }
         return output;
     }

@@ -4,7 +4,6 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.cli.ChangeState;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
@@ -13,7 +12,6 @@ import java.util.Optional;
 
 /** The steps that {@code state import} and {@code state restore} share before they open a change. */
 final class StateChanges {
-
     private StateChanges() {}
 
     /**
@@ -24,7 +22,7 @@ final class StateChanges {
     static String person(StateClient cluster, String verb) {
         String user = cluster.user();
         if (user.startsWith("system:serviceaccount:" + Namespaces.AGENTS + ":")) {
-            throw new UserError(Exit.REFUSED, user + " is an agent, and agents may not " + verb + " state");
+            throw UserError.refused(user + " is an agent, and agents may not " + verb + " state");
         }
         return user;
     }
@@ -45,8 +43,7 @@ final class StateChanges {
                 return found;
             }
             if (named) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
+                throw UserError.badInput(
                         "the change " + namespace + "/" + first + " already exists; choose another --name");
             }
             change.getSpec().supersedes =

@@ -1,9 +1,6 @@
 package dev.holdpoint.cli.state;
 
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The commands for a stack's state. */
 @Command(
@@ -19,14 +16,4 @@ import picocli.CommandLine.Spec;
             StatePullCommand.class,
             StateOpenCommand.class
         })
-public final class StateCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new CommandLine.ParameterException(
-                spec.commandLine(),
-                "name a command: " + String.join(", ", spec.subcommands().keySet()));
-    }
-}
+public final class StateCommand {}

@@ -1,10 +1,10 @@
 package dev.holdpoint.cli.state;
 
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.StateResource;
 import dev.holdpoint.review.engine.StateJson;
+import dev.holdpoint.review.text.Sentences;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,10 +31,8 @@ record StateContents(
                         new TreeMap<>(sound.held()),
                         Outputs.of(state).byName());
             case StateReading.Unreadable(var place, var reason) ->
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        "the stored state is not valid at " + printable(place) + ": " + reason
-                                + "; `holdpoint state pull` prints it as it is");
+                throw UserError.badInput("the stored state is not valid at " + Sentences.visible(place) + ": " + reason
+                        + "; `holdpoint state pull` prints it as it is");
         };
     }
 
@@ -45,10 +43,5 @@ record StateContents(
                 .filter(key -> !Objects.equals(one.get(key), other.get(key)))
                 .sorted()
                 .toList();
-    }
-
-    /** An instance key can contain any character, including those that control a terminal. */
-    static String printable(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
     }
 }

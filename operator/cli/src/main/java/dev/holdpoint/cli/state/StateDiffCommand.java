@@ -1,41 +1,29 @@
 package dev.holdpoint.cli.state;
 
-import dev.holdpoint.cli.ClusterOptions;
+import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
-import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.plan.StateResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code state diff}. */
 @Command(
         name = "diff",
-        mixinStandardHelpOptions = true,
         description = {
             "Compares two versions of a stack's state. Prints addresses and the names of changed attributes, and no values.",
             "Exit 0, also when they differ; 2 for bad input or an unknown version; 4 without the right key; 6 without RBAC permission."
         })
-public final class StateDiffCommand implements Callable<Integer> {
+public final class StateDiffCommand extends ClusterCommand {
     private static final String ADDED = "added";
     private static final String CHANGED = "changed";
     private static final String REMOVED = "removed";
     private static final Map<String, String> SIGNS = Map.of(ADDED, "+", CHANGED, "~", REMOVED, "-");
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options = new ClusterOptions();
 
     @Mixin
     private Results results = new Results();
@@ -66,19 +54,11 @@ public final class StateDiffCommand implements Callable<Integer> {
     record OutputRow(String name, String change) {}
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            try (KubernetesClient client = options.client()) {
-                VersionReader reader = new VersionReader(client, stack, key.file());
-                Comparison comparison = compare(read(reader, from), read(reader, to));
-                if (results.areJson()) {
-                    results.print(comparison);
-                } else {
-                    print(comparison, spec.commandLine().getOut());
-                }
-                return Exit.DONE;
-            }
-        });
+    protected int run(KubernetesClient client) {
+        VersionReader reader = new VersionReader(client, stack, key.file());
+        Comparison comparison = compare(read(reader, from), read(reader, to));
+        results.print(terminal, comparison, this::print);
+        return Exit.DONE;
     }
 
     /** A candidate's ID has 20 characters, so it is never taken for a serial. */
@@ -132,18 +112,17 @@ public final class StateDiffCommand implements Callable<Integer> {
         return names;
     }
 
-    private static void print(Comparison comparison, PrintWriter out) {
-        out.println("Serial " + comparison.fromSerial() + " to " + comparison.toSerial() + ": "
+    private void print(Comparison comparison) {
+        terminal.say("Serial " + comparison.fromSerial() + " to " + comparison.toSerial() + ": "
                 + count(comparison, ADDED) + ", " + count(comparison, CHANGED) + ", " + count(comparison, REMOVED)
                 + ".");
         for (ResourceRow row : comparison.resources()) {
-            out.println(StateContents.printable("  " + SIGNS.get(row.change()) + " " + row.address()
-                    + (row.attributes().isEmpty() ? "" : ": " + String.join(", ", row.attributes()))));
+            terminal.say("  " + SIGNS.get(row.change()) + " " + row.address()
+                    + (row.attributes().isEmpty() ? "" : ": " + String.join(", ", row.attributes())));
         }
         for (OutputRow row : comparison.outputs()) {
-            out.println(StateContents.printable("  " + SIGNS.get(row.change()) + " output." + row.name()));
+            terminal.say("  " + SIGNS.get(row.change()) + " output." + row.name());
         }
-        out.flush();
     }
 
     private static String count(Comparison comparison, String change) {

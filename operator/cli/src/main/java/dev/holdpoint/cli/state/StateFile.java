@@ -3,7 +3,6 @@ package dev.holdpoint.cli.state;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.RegisteredState;
@@ -182,6 +181,6 @@ public record StateFile(byte[] bytes, RegisteredState state) {
     }
 
     private static UserError error(String name, String why) {
-        return new UserError(Exit.BAD_INPUT, "cannot import " + name + ": " + why);
+        return UserError.badInput("cannot import " + name + ": " + why);
     }
 }

@@ -5,19 +5,18 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateSource;
+import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterOptions;
-import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Stalled;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,9 +31,9 @@ public record StateImport(String stack, String namespace, String name, String re
     private static final int DIGEST_IN_NAME = 8;
 
     /** Opens the import of a file with the defaults of {@code state import}, or finds the one that is open. */
-    public static InfrastructureChange start(StateClient cluster, String stack, Path file, PrintWriter out) {
+    public static InfrastructureChange start(StateClient cluster, String stack, Path file, UserTerminal terminal) {
         StateFile state = StateFile.read(file.toString());
-        out.println("State of " + stack + ": " + state.summary());
+        terminal.say("State of " + stack + ": " + state.summary());
         return new StateImport(stack, Namespaces.AGENTS, null, DEFAULT_REASON).open(cluster, state);
     }
 
@@ -44,25 +43,16 @@ public record StateImport(String stack, String namespace, String name, String re
      * @param onForge whether the change gets a pull request, which is then waited for too
      */
     public static int follow(
-            StateClient cluster, InfrastructureChange opened, boolean onForge, Duration limit, PrintWriter out) {
-        Instant end = Instant.now().plus(limit);
-        InfrastructureChange change = opened;
-        while (onForge && awaitsPullRequest(change) && Instant.now().isBefore(end)) {
-            Pause.of(Duration.ofMillis(500));
-            change = cluster.change(
-                            opened.getMetadata().getNamespace(),
-                            opened.getMetadata().getName())
-                    .orElseThrow(() -> new UserError(
-                            Exit.REFUSED,
-                            "the import of " + opened.getSpec().stacks.getFirst() + " was deleted"));
-        }
-        return new ImportProgress(cluster, out).follow(change, Duration.between(Instant.now(), end));
+            StateClient cluster, InfrastructureChange opened, boolean onForge, Duration limit, UserTerminal terminal) {
+        Poller poller = new Poller(Duration.ofMillis(500), limit);
+        InfrastructureChange change =
+                poller.follow(opened, it -> ChangeFinder.reread(cluster, it), it -> !onForge || !awaitsPullRequest(it));
+        return new ImportProgress(cluster, terminal).follow(change, limit.minus(poller.elapsed()));
     }
 
     /** Explains a request that the cluster denied. */
     public static UserError denied(Stalled cause) {
-        return new UserError(
-                Exit.STALLED,
+        return UserError.stalled(
                 cause.getMessage() + "\ndocs/operate/state.md#import-existing-state says who may import a state.");
     }
 
@@ -81,8 +71,7 @@ public record StateImport(String stack, String namespace, String name, String re
         String user = StateChanges.person(cluster, "import");
         StackState target = ClusterOptions.stack(cluster, stack);
         if (target.getStatus() != null && target.getStatus().current != null) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "the stack " + stack + " already has state (serial " + target.getStatus().current.serial
                             + "). Import into a new stack, or add single resources with `import` blocks.");
         }

@@ -2,43 +2,32 @@ package dev.holdpoint.cli.state;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.CliCommand;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.PrintWriter;
-import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code state import}: uploads a state and opens the change that imports it, for one stack or for all. */
 @Command(
         name = "import",
-        mixinStandardHelpOptions = true,
         description = {
             "Opens a change that imports a state into a stack that has none. It requires approval at tier high.",
             "Example: terraform state pull | holdpoint state import prod -",
             "With --all, it does so for each stack that waits for its existing state, and prints one command that approves them. Run it again to continue.",
             "Exit 0 when the change is open; 2 for bad input; 3 when --all must be run again later; 4 when it is refused; 6 without permission."
         })
-public final class StateImportCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
+public final class StateImportCommand extends CliCommand {
     @Mixin
     private ClusterOptions options = new ClusterOptions();
 
@@ -92,25 +81,24 @@ public final class StateImportCommand implements Callable<Integer> {
     private int wait = 300;
 
     @Override
-    public Integer call() {
+    protected int run() {
         if (all ? stack != null || name != null : file == null || checkout != null || repository != null) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw UserError.badInput(
                     all
                             ? "--all takes no STACK, FILE or --name"
                             : "give STACK and FILE, or --all; only --all takes --checkout and --repository");
         }
-        return UserError.reported(spec, all ? this::importAll : this::importOne);
+        return all ? importAll() : importOne();
     }
 
     private int importOne() {
         StateFile state = StateFile.read(file);
-        out().println("State: " + state.summary());
+        terminal.say("State: " + state.summary());
         try (KubernetesClient client = options.client()) {
             StateClient cluster = new StateClient(client);
             requireEnforcing(client);
             InfrastructureChange change = new StateImport(stack, namespace, name, reason).open(cluster, state);
-            return new ImportProgress(cluster, out()).follow(change, Duration.ofSeconds(wait));
+            return new ImportProgress(cluster, terminal).follow(change, Duration.ofSeconds(wait));
         }
     }
 
@@ -118,20 +106,20 @@ public final class StateImportCommand implements Callable<Integer> {
         try (KubernetesClient client = options.client()) {
             List<InfrastructureStack> stacks = new UnimportedStacks(client).of(repository);
             if (stacks.isEmpty()) {
-                out().println(
-                                "No stack waits for an import: each has its state, only observes, or has no spec.existingState.");
+                terminal.say(
+                        "No stack waits for an import: each has its state, only observes, or has no spec.existingState.");
                 return Exit.DONE;
             }
             CheckoutStates states = new CheckoutStates(checkout == null ? Path.of(".") : checkout, System.getenv());
             ImportBatch.Request request = new ImportBatch.Request(
                     namespace, reason, states.root(), options.flags(), Duration.ofSeconds(wait));
             ImportBatch.Outcome outcome =
-                    new ImportBatch(client, spec, request).run(stacks, it -> states.read(it.getSpec()));
+                    new ImportBatch(client, terminal, request).run(stacks, it -> states.read(it.getSpec()));
             if (outcome.left().isEmpty()) {
                 return Exit.DONE;
             }
-            out().println();
-            out().println("Not ready for approval: " + String.join(", ", outcome.left())
+            terminal.say("");
+            terminal.say("Not ready for approval: " + String.join(", ", outcome.left())
                     + ". Repeat this import command to continue; it keeps the open imports.");
             return outcome.exit() == Exit.DONE ? Exit.HUMANS : outcome.exit();
         }
@@ -140,25 +128,14 @@ public final class StateImportCommand implements Callable<Integer> {
     /** The operator refuses such an import in any case, but only after the upload, which nobody can delete. */
     private void requireEnforcing(KubernetesClient client) {
         ClusterOptions.stack(new StateClient(client), stack);
-        try {
-            InfrastructureStack found =
-                    client.resources(InfrastructureStack.class).withName(stack).get();
-            if (found != null && found.getSpec().observes()) {
-                throw new UserError(
-                        Exit.REFUSED,
-                        "the stack " + stack
-                                + " only observes, so Holdpoint stores no state for it. To move the state, run `holdpoint cutover "
-                                + stack + "`.");
-            }
-        } catch (KubernetesClientException e) {
-            // An importer needs no permission to read stacks.
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw KubeFailure.of("read the stack " + stack, e);
-            }
+        // An importer needs no permission to read stacks.
+        var named = client.resources(InfrastructureStack.class).withName(stack);
+        if (ClusterObjects.permitted("read the stack " + stack, named::get)
+                .filter(it -> it.getSpec().observes())
+                .isPresent()) {
+            throw UserError.refused("the stack " + stack
+                    + " only observes, so Holdpoint stores no state for it. To move the state, run `holdpoint cutover "
+                    + stack + "`.");
         }
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
     }
 }

@@ -1,44 +1,32 @@
 package dev.holdpoint.cli.state;
 
-import dev.holdpoint.cli.ClusterOptions;
+import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
-import dev.holdpoint.cli.UserError;
 import dev.holdpoint.ports.StateHistory;
 import dev.holdpoint.ports.StoredVersion;
 import dev.holdpoint.ports.StoredVersion.Facts;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code state list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = {
             "Lists the stored versions of a stack's state, and the states that an apply could not store. Needs no key.",
             "Exit 0; 2 for bad input; 6 without RBAC permission."
         })
-public final class StateListCommand implements Callable<Integer> {
-    private static final String ROW = "%-8s %-21s %-10s %-13s %s%n";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options = new ClusterOptions();
+public final class StateListCommand extends ClusterCommand {
+    private static final String ROW = "%-8s %-21s %-10s %-13s %s";
 
     @Mixin
     private Results results = new Results();
@@ -84,22 +72,12 @@ public final class StateListCommand implements Callable<Integer> {
     record CandidateRow(String id, String stored, List<String> secrets) {}
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            try (KubernetesClient client = options.client()) {
-                VersionReader reader = new VersionReader(client, stack, key);
-                Listing listing = listing(reader.history());
-                if (results.areJson()) {
-                    results.print(listing);
-                } else {
-                    print(listing, spec.commandLine().getOut());
-                }
-                PrintWriter err = spec.commandLine().getErr();
-                reader.unreadable().forEach(why -> err.println("warning: a version has no known serial: " + why));
-                err.flush();
-                return Exit.DONE;
-            }
-        });
+    protected int run(KubernetesClient client) {
+        VersionReader reader = new VersionReader(client, stack, key);
+        Listing listing = listing(reader.history());
+        results.print(terminal, listing, this::print);
+        reader.unreadable().forEach(why -> terminal.note("warning: a version has no known serial: " + why));
+        return Exit.DONE;
     }
 
     private Listing listing(StateHistory history) {
@@ -114,26 +92,26 @@ public final class StateListCommand implements Callable<Integer> {
                         .toList());
     }
 
-    private static void print(Listing listing, PrintWriter out) {
+    private void print(Listing listing) {
         if (listing.versions().isEmpty()) {
-            out.println("The stack " + listing.stack() + " has no state yet.");
+            terminal.say("The stack " + listing.stack() + " has no state yet.");
         } else {
-            out.printf(ROW, "SERIAL", "STORED", "SIZE", "KIND", "CHANGE");
+            terminal.say(ROW.formatted("SERIAL", "STORED", "SIZE", "KIND", "CHANGE"));
         }
         for (VersionRow row : listing.versions()) {
-            out.printf(
-                    ROW,
+            terminal.say(ROW.formatted(
                     Objects.toString(row.serial(), "-"),
                     Objects.toString(row.stored(), "-"),
                     row.size() == null ? "-" : size(row.size()),
                     row.kind(),
-                    StateContents.printable(Objects.toString(row.change(), "-")));
+                    Objects.toString(row.change(), "-")));
         }
         if (!listing.candidates().isEmpty()) {
-            out.printf("%nStates that an apply could not store:%n%-21s %s%n", "CANDIDATE", "STORED");
-            listing.candidates().forEach(row -> out.printf("%-21s %s%n", row.id(), row.stored()));
+            terminal.say("");
+            terminal.say("States that an apply could not store:");
+            terminal.say("%-21s %s".formatted("CANDIDATE", "STORED"));
+            listing.candidates().forEach(row -> terminal.say("%-21s %s".formatted(row.id(), row.stored())));
         }
-        out.flush();
     }
 
     private static String size(long bytes) {

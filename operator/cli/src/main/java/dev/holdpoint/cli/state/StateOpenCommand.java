@@ -1,8 +1,10 @@
 package dev.holdpoint.cli.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Mappers;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.storage.StoredState;
 import dev.holdpoint.ports.Cipher;
@@ -15,33 +17,23 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code state open}: recovers a state from its Secrets when Holdpoint is uninstalled or broken. */
 @Command(
         name = "open",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints a state from a copy of its Secrets, and decrypts it if needed. Needs no cluster.",
             "Its StackState names them in status.current.secrets; `kubectl get secrets -n holdpoint-state -o json NAME…` prints them.",
             "Exit 0; 2 for bad input; 6 when it is encrypted to another key."
         })
-public final class StateOpenCommand implements Callable<Integer> {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
+public final class StateOpenCommand extends CliCommand {
     /** Custody numbers the parts from 0. */
     private static final Pattern PART = Pattern.compile("(?:state|candidate)-.+-([0-9]{1,3})");
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(
             names = "--key",
@@ -53,29 +45,25 @@ public final class StateOpenCommand implements Callable<Integer> {
     private String secrets;
 
     @Override
-    public Integer call() {
+    protected int run() {
         Cipher cipher = key == null ? Cipher.NONE : HybridCipher.of(read(key), "");
         try {
             // A candidate may be larger than custody takes.
             byte[] state = StoredState.open(stored(), cipher, Integer.MAX_VALUE);
-            spec.commandLine().getOut().println(new String(state, StandardCharsets.UTF_8));
+            terminal.data(new String(state, StandardCharsets.UTF_8) + "\n");
             return Exit.DONE;
         } catch (NoSuchFileException e) {
-            throw wrong("there is no file " + secrets);
+            throw UserError.badInput("there is no file " + secrets);
         } catch (IOException e) {
-            throw wrong(secrets + " holds no state: " + e.getMessage());
+            throw UserError.badInput(secrets + " holds no state: " + e.getMessage());
         }
-    }
-
-    private CommandLine.ParameterException wrong(String why) {
-        return new CommandLine.ParameterException(spec.commandLine(), why);
     }
 
     private String read(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw wrong("cannot read the key " + file + "; an unencrypted state needs none");
+            throw UserError.badInput("cannot read the key " + file + "; an unencrypted state needs none");
         }
     }
 
@@ -83,23 +71,26 @@ public final class StateOpenCommand implements Callable<Integer> {
     private byte[] stored() throws IOException {
         JsonNode json;
         try (InputStream in = secrets.equals("-") ? System.in : Files.newInputStream(Path.of(secrets))) {
-            json = JSON.readTree(in);
+            json = Mappers.JSON.readTree(in);
         }
         SortedMap<Integer, byte[]> parts = new TreeMap<>();
-        for (JsonNode secret :
-                json.has("items") ? json.path("items") : JSON.createArrayNode().add(json)) {
+        for (JsonNode secret : json.has("items")
+                ? json.path("items")
+                : Mappers.JSON.createArrayNode().add(json)) {
             Matcher name = PART.matcher(secret.at("/metadata/name").asText());
             JsonNode bytes = secret.at("/data/bytes");
             if (!name.matches() || !bytes.isTextual()) {
-                throw wrong(secrets + " should be the Secrets of one state, as kubectl prints them in JSON; there is "
-                        + (json.isMissingNode() ? "nothing" : "another object") + " in it");
+                throw UserError.badInput(
+                        secrets + " should be the Secrets of one state, as kubectl prints them in JSON; there is "
+                                + (json.isMissingNode() ? "nothing" : "another object") + " in it");
             }
             if (parts.put(Integer.parseInt(name.group(1)), bytes.binaryValue()) != null) {
-                throw wrong(secrets + " has Secrets of more than one state; name those of status.current.secrets");
+                throw UserError.badInput(
+                        secrets + " has Secrets of more than one state; name those of status.current.secrets");
             }
         }
         if (parts.isEmpty() || parts.lastKey() != parts.size() - 1) {
-            throw wrong(secrets + " lacks some Secrets of the state; name all of status.current.secrets");
+            throw UserError.badInput(secrets + " lacks some Secrets of the state; name all of status.current.secrets");
         }
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         parts.values().forEach(all::writeBytes);

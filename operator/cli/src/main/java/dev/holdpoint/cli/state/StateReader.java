@@ -3,14 +3,13 @@ package dev.holdpoint.cli.state;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.cli.ClusterOptions;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.encryption.PrivateKeys;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -39,8 +38,7 @@ final class StateReader {
     byte[] state() {
         StateVersion version = current();
         return state(version)
-                .orElseThrow(() -> new UserError(
-                        Exit.REFUSED,
+                .orElseThrow(() -> UserError.refused(
                         "the state of " + stack + " is encrypted to another key than the one in --key; pass the"
                                 + " installation's `states` file, with all former keys"));
     }
@@ -52,18 +50,14 @@ final class StateReader {
      */
     byte[] outputs(Duration patience) {
         StateVersion version = current();
-        Optional<byte[]> found = published(version).or(() -> state(version));
-        long end = System.nanoTime() + patience.toNanos();
-        while (found.isEmpty() && System.nanoTime() < end) {
-            pause();
-            found = published(current());
-        }
-        return found.orElseThrow(
-                () -> new UserError(
-                        Exit.REFUSED,
-                        "the outputs of " + stack + " are not published for this key. Add its public key "
-                                + PrivateKeys.publicKeys(keys.orElseThrow()).getFirst()
-                                + " to spec.outputReaders of the stack, and sign the stack. If it is there, see the operator's log."));
+        return new Poller(POLL, patience)
+                .follow(published(version).or(() -> state(version)), none -> published(current()), Optional::isPresent)
+                .orElseThrow(
+                        () -> UserError.refused(
+                                "the outputs of " + stack + " are not published for this key. Add its public key "
+                                        + PrivateKeys.publicKeys(keys.orElseThrow())
+                                                .getFirst()
+                                        + " to spec.outputReaders of the stack, and sign the stack. If it is there, see the operator's log."));
     }
 
     private Optional<byte[]> published(StateVersion version) {
@@ -82,18 +76,16 @@ final class StateReader {
             return Optional.empty();
         }
         String pem = keys.or(cluster::privateStatesKeys)
-                .orElseThrow(() -> new UserError(
-                        Exit.REFUSED,
-                        "the state of " + stack
-                                + " is encrypted, and you cannot read the key from the cluster; pass it with"
-                                + " --key FILE (docs/operate/state.md)"));
+                .orElseThrow(() -> UserError.refused("the state of " + stack
+                        + " is encrypted, and you cannot read the key from the cluster; pass it with"
+                        + " --key FILE (docs/operate/state.md)"));
         return Optional.of(cluster.state(version, HybridCipher.of(pem, "")));
     }
 
     private StateVersion current() {
         StackState state = ClusterOptions.stack(cluster, stack);
         if (state.getStatus() == null || state.getStatus().current == null) {
-            throw new UserError(Exit.BAD_INPUT, "the stack " + stack + " has no state yet");
+            throw UserError.badInput("the stack " + stack + " has no state yet");
         }
         return state.getStatus().current;
     }
@@ -105,21 +97,10 @@ final class StateReader {
             PrivateKeys.publicKeys(pem);
             return pem;
         } catch (IOException e) {
-            throw new UserError(Exit.BAD_INPUT, "cannot read the key file " + file);
+            throw UserError.badInput("cannot read the key file " + file);
         } catch (Stalled | IllegalArgumentException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    file
-                            + " is not an X25519 private key in PEM format, as `openssl genpkey -algorithm X25519` writes it");
-        }
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(POLL);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unavailable("interrupted", e);
+            throw UserError.badInput(file
+                    + " is not an X25519 private key in PEM format, as `openssl genpkey -algorithm X25519` writes it");
         }
     }
 }

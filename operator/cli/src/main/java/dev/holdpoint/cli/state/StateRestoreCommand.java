@@ -3,8 +3,8 @@ package dev.holdpoint.cli.state;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.RestoreSource;
 import dev.holdpoint.api.StackStateStatus;
+import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.ClusterOptions;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.RestoreSources;
@@ -14,33 +14,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code state restore}: opens the change that makes a former version or a candidate the current state. */
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
         description = {
             "Opens a change that stores a former version or a candidate under a new serial. It requires approval at tier"
                     + " high or above, and changes no infrastructure.",
             "Example: holdpoint state restore prod --serial 41",
             "Exit 0 when the change is open; 2 for bad input; 4 when it is refused; 6 without permission."
         })
-public final class StateRestoreCommand implements Callable<Integer> {
-
+public final class StateRestoreCommand extends ClusterCommand {
     private static final int ID_IN_NAME = 8;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options = new ClusterOptions();
 
     @Parameters(paramLabel = "STACK", description = "name of the stack")
     private String stack;
@@ -75,25 +63,22 @@ public final class StateRestoreCommand implements Callable<Integer> {
     private int wait = 300;
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            if ((serial == null) == (candidate == null)) {
-                throw new UserError(
-                        Exit.BAD_INPUT,
-                        "give exactly one of --serial and --candidate; `holdpoint state list` shows both");
-            }
-            if (reason.isBlank()) {
-                throw new UserError(Exit.BAD_INPUT, "--reason is empty; tell the reviewers why the state is restored");
-            }
-            try (KubernetesClient client = options.client()) {
-                StateClient cluster = new StateClient(client);
-                InfrastructureChange wanted = change(client, cluster);
-                InfrastructureChange change =
-                        StateChanges.earlier(cluster, wanted, name != null).orElseGet(() -> cluster.create(wanted));
-                return new ImportProgress(cluster, spec.commandLine().getOut())
-                        .follow(change, Duration.ofSeconds(wait));
-            }
-        });
+    protected void checkArguments() {
+        if ((serial == null) == (candidate == null)) {
+            throw UserError.badInput("give exactly one of --serial and --candidate; `holdpoint state list` shows both");
+        }
+        if (reason.isBlank()) {
+            throw UserError.badInput("--reason is empty; tell the reviewers why the state is restored");
+        }
+    }
+
+    @Override
+    protected int run(KubernetesClient client) {
+        StateClient cluster = new StateClient(client);
+        InfrastructureChange wanted = change(client, cluster);
+        InfrastructureChange change =
+                StateChanges.earlier(cluster, wanted, name != null).orElseGet(() -> cluster.create(wanted));
+        return new ImportProgress(cluster, terminal).follow(change, Duration.ofSeconds(wait));
     }
 
     private InfrastructureChange change(KubernetesClient client, StateClient cluster) {
@@ -103,7 +88,7 @@ public final class StateRestoreCommand implements Callable<Integer> {
                 .map((StackStateStatus status) -> status.current)
                 .map(version -> version.serial);
         if (serial != null && current.equals(Optional.of(serial))) {
-            throw new UserError(Exit.BAD_INPUT, "serial " + serial + " is already the current state of " + stack);
+            throw UserError.badInput("serial " + serial + " is already the current state of " + stack);
         }
         VersionReader stored = new VersionReader(client, stack, key);
         RestoreSource restore = new RestoreSource();

@@ -2,46 +2,33 @@ package dev.holdpoint.cli.state;
 
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.ForcedUnlock;
 import dev.holdpoint.kubernetes.storage.StateClient;
-import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code state unlock}: shows a stack's lock, and takes either person's step of a forced unlock. */
 @Command(
         name = "unlock",
-        mixinStandardHelpOptions = true,
         description = {
             "Shows who has the state lock of a stack. With --fence, frees it after two members of holdpoint-breakglass"
                     + " have each run the command.",
             "Exit 0 when the stack is unlocked or the request is cancelled; 2 for bad input; 3 while a person must still"
                     + " act; 4 when it is refused; 6 without permission."
         })
-public final class StateUnlockCommand implements Callable<Integer> {
-
+public final class StateUnlockCommand extends ClusterCommand {
     private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options = new ClusterOptions();
 
     @Parameters(paramLabel = "STACK", description = "name of the stack")
     private String stack;
@@ -56,25 +43,25 @@ public final class StateUnlockCommand implements Callable<Integer> {
     private boolean cancel;
 
     @Override
-    public Integer call() {
-        return UserError.reported(spec, () -> {
-            if (cancel && (fence != null || force)) {
-                throw new UserError(Exit.BAD_INPUT, "--cancel cannot be combined with --fence or --force");
-            }
-            if (force && fence == null) {
-                throw new UserError(Exit.BAD_INPUT, "--force needs --fence; run the command without options to see it");
-            }
-            try (KubernetesClient client = options.client()) {
-                StateClient cluster = new StateClient(client);
-                String user = StateChanges.person(cluster, "unlock");
-                StackState state = ClusterOptions.stack(cluster, stack);
-                if (state.getStatus() == null || state.getStatus().lock == null) {
-                    out().println("The stack " + stack + " is not locked.");
-                    return Exit.DONE;
-                }
-                return locked(new ForcedUnlock(client, state), state.getStatus().lock, user);
-            }
-        });
+    protected void checkArguments() {
+        if (cancel && (fence != null || force)) {
+            throw UserError.badInput("--cancel cannot be combined with --fence or --force");
+        }
+        if (force && fence == null) {
+            throw UserError.badInput("--force needs --fence; run the command without options to see it");
+        }
+    }
+
+    @Override
+    protected int run(KubernetesClient client) {
+        StateClient cluster = new StateClient(client);
+        String user = StateChanges.person(cluster, "unlock");
+        StackState state = ClusterOptions.stack(cluster, stack);
+        if (state.getStatus() == null || state.getStatus().lock == null) {
+            terminal.say("The stack " + stack + " is not locked.");
+            return Exit.DONE;
+        }
+        return locked(new ForcedUnlock(client, state), state.getStatus().lock, user);
     }
 
     private int locked(ForcedUnlock unlock, LockStatus lock, String user) {
@@ -83,7 +70,7 @@ public final class StateUnlockCommand implements Callable<Integer> {
             if (requested) {
                 unlock.cancel();
             }
-            out().println(requested ? "The request is cancelled." : "Nobody has asked to free this lock.");
+            terminal.say(requested ? "The request is cancelled." : "Nobody has asked to free this lock.");
             return Exit.DONE;
         }
         Optional<Pod> pod = unlock.holder();
@@ -91,20 +78,18 @@ public final class StateUnlockCommand implements Callable<Integer> {
         boolean running = pod.filter(it -> !ENDED.contains(phase(it))).isPresent();
         String command = "holdpoint state unlock " + stack + " --fence " + lock.fence + (force ? " --force" : "");
         if (fence == null) {
-            out().println(
-                            running
-                                    ? "The pod has not ended. It frees the lock itself when its apply ends."
-                                    : "To free the lock, two members of holdpoint-breakglass each run: " + command);
+            terminal.say(
+                    running
+                            ? "The pod has not ended. It frees the lock itself when its apply ends."
+                            : "To free the lock, two members of holdpoint-breakglass each run: " + command);
             return Exit.HUMANS;
         }
         if (!fence.equals(lock.fence)) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "the lock has fence " + lock.fence + ", not " + fence + "; it may be another apply's");
         }
         if (running && !force) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "the pod has not ended, and without the lock it cannot store its state. Wait for it, or pass"
                             + " --force if you know that it no longer runs");
         }
@@ -115,39 +100,31 @@ public final class StateUnlockCommand implements Callable<Integer> {
         Optional<String> first = unlock.requester();
         if (first.isPresent() && !first.get().equals(user)) {
             unlock.confirm();
-            out().println("The stack " + stack + " is unlocked. If the apply did not finish, compare the state with"
+            terminal.say("The stack " + stack + " is unlocked. If the apply did not finish, compare the state with"
                     + " your cloud before the next change; `holdpoint state list " + stack + "` shows any candidate.");
             return Exit.DONE;
         }
         if (first.isEmpty()) {
             unlock.request(user);
         }
-        out().println("Your request is recorded, and the stack is still locked. Another member of holdpoint-breakglass"
+        terminal.say("Your request is recorded, and the stack is still locked. Another member of holdpoint-breakglass"
                 + " must run: " + command);
         return Exit.HUMANS;
     }
 
     private void show(LockStatus lock, Optional<Pod> pod, Optional<String> requester) {
-        out().println("Fence:     " + lock.fence);
-        out().println("Change:    " + visible(lock.change) + ", order " + lock.order);
-        out().println("Since:     " + visible(lock.since));
-        out().println("Pod:       "
+        terminal.say("Fence:     " + lock.fence);
+        terminal.say("Change:    " + Objects.toString(lock.change, "unknown") + ", order " + lock.order);
+        terminal.say("Since:     " + Objects.toString(lock.since, "unknown"));
+        terminal.say("Pod:       "
                 + pod.map(it -> Namespaces.RUNS_APPLY + "/" + it.getMetadata().getName() + ", " + phase(it))
-                        .orElse("no longer exists (UID " + visible(lock.holder) + ")"));
-        requester.ifPresent(name -> out().println("Requested: by " + visible(name)));
+                        .orElse("no longer exists (UID " + Objects.toString(lock.holder, "unknown") + ")"));
+        requester.ifPresent(name -> terminal.say("Requested: by " + name));
     }
 
     private static String phase(Pod pod) {
         return pod.getStatus() == null
                 ? "Unknown"
                 : Objects.requireNonNullElse(pod.getStatus().getPhase(), "Unknown");
-    }
-
-    private static String visible(String text) {
-        return text == null ? "unknown" : Sentences.visible(text);
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
     }
 }

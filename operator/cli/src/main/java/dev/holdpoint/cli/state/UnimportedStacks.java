@@ -2,31 +2,25 @@ package dev.holdpoint.cli.state;
 
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 
 /** Finds the stacks that wait for the import of their existing state. */
 record UnimportedStacks(KubernetesClient client) {
-
     /** @param repository null if all stacks are in one. The same path in a checkout of another repository has another state. */
     List<InfrastructureStack> of(String repository) {
-        List<InfrastructureStack> stacks = KubeFailure.of(
-                "list the stacks",
-                () -> client.resources(InfrastructureStack.class).list().getItems());
+        List<InfrastructureStack> stacks = ClusterObjects.all(client, InfrastructureStack.class);
         List<String> repositories = stacks.stream()
                 .map(stack -> stack.getSpec().repository)
                 .distinct()
                 .sorted()
                 .toList();
         if (repository == null ? repositories.size() > 1 : !repositories.contains(repository)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "name this checkout's repository with --repository. These have stacks: "
-                            + String.join(", ", repositories));
+            throw UserError.badInput("name this checkout's repository with --repository. These have stacks: "
+                    + String.join(", ", repositories));
         }
         return stacks.stream()
                 .filter(stack -> repository == null || repository.equals(stack.getSpec().repository))
@@ -35,10 +29,9 @@ record UnimportedStacks(KubernetesClient client) {
     }
 
     boolean contains(String name) {
-        InfrastructureStack stack = KubeFailure.of(
-                "read the stack " + name,
-                () -> client.resources(InfrastructureStack.class).withName(name).get());
-        return stack != null && waits(stack);
+        return ClusterObjects.find(client, InfrastructureStack.class, name)
+                .filter(this::waits)
+                .isPresent();
     }
 
     private boolean waits(InfrastructureStack stack) {

@@ -2,7 +2,6 @@ package dev.holdpoint.cli.state;
 
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.cli.ClusterOptions;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.encryption.PrivateKeys;
@@ -62,16 +61,14 @@ final class VersionReader {
     }
 
     StoredVersion current() {
-        return history.current()
-                .orElseThrow(() -> new UserError(Exit.BAD_INPUT, "the stack " + stack + " has no state yet"));
+        return history.current().orElseThrow(() -> UserError.badInput("the stack " + stack + " has no state yet"));
     }
 
     StoredVersion version(long serial) {
         return history.withSerial(serial)
                 .or(() -> history().withSerial(serial))
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        "the stack " + stack + " has no stored version with serial " + serial
+                .orElseThrow(
+                        () -> UserError.badInput("the stack " + stack + " has no stored version with serial " + serial
                                 + "; `holdpoint state list " + stack + "` lists them"
                                 + (unreadable.isEmpty()
                                         ? ""
@@ -82,10 +79,8 @@ final class VersionReader {
         return history.candidates().stream()
                 .filter(candidate -> candidate.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new UserError(
-                        Exit.BAD_INPUT,
-                        "the stack " + stack + " has no candidate '" + id + "'; `holdpoint state list " + stack
-                                + "` lists them"));
+                .orElseThrow(() -> UserError.badInput("the stack " + stack + " has no candidate '" + id
+                        + "'; `holdpoint state list " + stack + "` lists them"));
     }
 
     byte[] read(StoredVersion version) {
@@ -106,13 +101,11 @@ final class VersionReader {
             askedCluster = true;
             keys = new StateClient(client).privateStatesKeys();
         }
-        String pem = keys.orElseThrow(() -> new UserError(
-                Exit.REFUSED,
+        String pem = keys.orElseThrow(() -> UserError.refused(
                 "the state of " + stack + " is encrypted, and you cannot read the key from the cluster; pass it with"
                         + " --key FILE (docs/operate/state.md)"));
         if (!PrivateKeys.hasKeyFor(pem, start)) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "a state of " + stack + " is encrypted to another key; pass the installation's `states` file,"
                             + " with all former keys, as --key FILE");
         }

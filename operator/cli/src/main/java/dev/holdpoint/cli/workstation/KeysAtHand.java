@@ -2,6 +2,7 @@ package dev.holdpoint.cli.workstation;
 
 import dev.holdpoint.cli.host.FileAccess;
 import dev.holdpoint.cli.host.LocalPaths;
+import dev.holdpoint.cli.host.ProgramCall;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.core.approval.SshPublicKey;
 import java.io.IOException;
@@ -54,7 +55,7 @@ public record KeysAtHand(Map<SshPublicKey, String> places, List<String> unseen) 
         return found;
     }
 
-    private void opened(Login.Said said, Path file, Login login) {
+    private void opened(ProgramCall.Result said, Path file, Login login) {
         if (said.exit() == 0) {
             add(said.output(), "in " + login.shown(file) + " without a passphrase");
         } else if (isReadByOthers(file)) {

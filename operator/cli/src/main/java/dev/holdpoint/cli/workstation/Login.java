@@ -1,16 +1,14 @@
 package dev.holdpoint.cli.workstation;
 
 import dev.holdpoint.cli.host.LocalPaths;
+import dev.holdpoint.cli.host.ProgramCall;
+import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * The home folder and environment that every program of a user starts with.
@@ -41,31 +39,14 @@ public record Login(Path home, Map<String, String> environment) {
         return file.startsWith(home) ? "~/" + LocalPaths.relative(home, file) : file.toString();
     }
 
-    /** How a program ended, and what it printed. */
-    record Said(int exit, String output) {}
-
     /** Empty when the program is not there, or does not end. */
-    Optional<Said> run(String... words) {
-        ProcessBuilder builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().clear();
-        builder.environment().putAll(environment);
+    Optional<ProgramCall.Result> run(String... words) {
         try {
-            Process process = builder.start();
-            try {
-                process.getOutputStream().close();
-                var said = new FutureTask<>(() -> {
-                    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                    return new Said(process.waitFor(), output);
-                });
-                Thread.ofVirtual().start(said);
-                return Optional.of(said.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
-            } finally {
-                process.destroy();
-            }
-        } catch (IOException | ExecutionException | TimeoutException e) {
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            return Optional.of(new ProgramCall(List.of(words))
+                    .withOnly(environment)
+                    .within(PATIENCE)
+                    .run());
+        } catch (IOException | Unavailable e) {
             return Optional.empty();
         }
     }

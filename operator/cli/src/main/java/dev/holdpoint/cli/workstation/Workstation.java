@@ -3,21 +3,18 @@ package dev.holdpoint.cli.workstation;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import dev.holdpoint.cli.doctor.OwnAccess;
-import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.settings.CanonicalSettings;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * {@code doctor --workstation}: reports what an agent could do on this machine, where it would have all of the user's
@@ -34,16 +31,6 @@ public final class Workstation {
     public Workstation(Login login, Optional<OwnAccess> cluster) {
         this.login = login;
         this.cluster = cluster;
-    }
-
-    /**
-     * The roster in a file that somebody named.
-     *
-     * @throws picocli.CommandLine.ParameterException with file and field, if it holds none
-     */
-    public static Roster roster(CommandSpec spec, Path file) {
-        SettingsInput input = new SettingsInput(spec);
-        return input.read(file, input.roster(file));
     }
 
     /**

@@ -88,7 +88,7 @@ class CheckCommandTest {
         Cli unknown = check("--explain", "state-last");
         assertThat(unknown.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(unknown.output()).contains("'state-last'", "state-lost, state-foreign");
-        assertThat(check().output()).startsWith("name a plan");
+        assertThat(check().output()).startsWith("error: name a plan");
     }
 
     /** The incident: the configuration was planned on a laptop where the state was not. */
@@ -252,7 +252,7 @@ class CheckCommandTest {
             System.setIn(new ByteArrayInputStream(new byte[0]));
             Cli empty = check("-");
             assertThat(empty.exit()).isEqualTo(Exit.BAD_INPUT);
-            assertThat(empty.output()).startsWith("the plan - cannot be read");
+            assertThat(empty.output()).startsWith("error: the plan - cannot be read");
         } finally {
             System.setIn(usual);
         }
@@ -285,7 +285,7 @@ class CheckCommandTest {
         Path half = Files.writeString(folder.resolve("half.json"), whole.substring(0, whole.length() / 2));
         Cli truncated = check(half.toString());
         assertThat(truncated.exit()).isEqualTo(Exit.BAD_INPUT);
-        assertThat(truncated.output()).startsWith("the plan " + half + " cannot be read");
+        assertThat(truncated.output()).startsWith("error: the plan " + half + " cannot be read");
 
         Cli state = check(SamplePlans.file("state"));
         assertThat(state.exit()).isEqualTo(Exit.BAD_INPUT);
@@ -293,7 +293,7 @@ class CheckCommandTest {
 
         Cli plan = check(SamplePlans.file("one-update"), "--state", half.toString());
         assertThat(plan.exit()).isEqualTo(Exit.BAD_INPUT);
-        assertThat(plan.output()).startsWith("the state " + half + " cannot be read");
+        assertThat(plan.output()).startsWith("error: the state " + half + " cannot be read");
 
         assertThat(check(folder.resolve("none.json").toString()).exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(check().exit()).isEqualTo(Exit.BAD_INPUT);

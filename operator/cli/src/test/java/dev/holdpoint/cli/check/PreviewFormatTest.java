@@ -20,11 +20,7 @@ class PreviewFormatTest {
     private static ReviewModel judged(String plan) {
         ReviewCommand command = new ReviewCommand();
         new CommandLine(command).parseArgs(SamplePlans.file(plan));
-        try {
-            return command.input().judge();
-        } catch (PlanOptions.BadInput e) {
-            throw new AssertionError(e);
-        }
+        return command.input().judge();
     }
 
     @Test

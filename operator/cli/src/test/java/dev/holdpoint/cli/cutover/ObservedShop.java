@@ -13,7 +13,7 @@ import dev.holdpoint.api.StackCheckStatus;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.TestUser;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.adopt.SettingsYaml;
@@ -224,7 +224,7 @@ final class ObservedShop implements AutoCloseable {
                 () -> Cli.run(new CutoverCommand(withEngine), words.toArray(String[]::new)),
                 Thread.ofPlatform()::start);
         while (!command.isDone()) {
-            Pause.of(Duration.ofMillis(50));
+            Poller.pause(Duration.ofMillis(50));
             List<String> writes = world.kube.writes();
             if (writes.stream().anyMatch(it -> it.endsWith("/changerepositories/infra"))) {
                 auditForge();

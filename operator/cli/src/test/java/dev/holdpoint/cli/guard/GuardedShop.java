@@ -3,7 +3,7 @@ package dev.holdpoint.cli.guard;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.TestUser;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.InstallFolder;
@@ -68,7 +68,7 @@ public record GuardedShop(ShopWorld world, TestUser user) {
                 Thread.ofPlatform()::start);
 
         while (!command.isDone()) {
-            Pause.of(Duration.ofMillis(50));
+            Poller.pause(Duration.ofMillis(50));
             if (!world.kube.writes().isEmpty()) {
                 reconcile();
             }

@@ -3,17 +3,13 @@ package dev.holdpoint.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.cli.settings.SettingsInput;
-import java.io.PrintWriter;
+import dev.holdpoint.cli.Cli;
 import java.io.StringWriter;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 class InstallerNamesTest {
     private static final String ROLE = "arn:aws:sts::123456789012:assumed-role/Admin/";
@@ -21,12 +17,7 @@ class InstallerNamesTest {
     private static String printed(String installer, String caller) {
         StringWriter out = new StringWriter();
         InstallerNames.check(List.of(installer), Optional.of(caller))
-                .print(new InitContext(
-                        new InitOptions(),
-                        Map.of(),
-                        new SettingsInput(new CommandLine(CommandSpec.create()).getCommandSpec()),
-                        new PrintWriter(out),
-                        Optional.empty()));
+                .print(new InitContext(new InitOptions(), Cli.terminal(out)));
         return out.toString();
     }
 

@@ -3,6 +3,8 @@ package dev.holdpoint.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.RepositorySpec;
+import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.UserTerminal;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -25,23 +27,12 @@ final class LocalFilesTest {
     }
 
     private boolean agrees(String typed) {
+        PrintWriter out = new PrintWriter(new StringWriter());
         InitContext context = new InitContext(
-                options, Map.of(), null, new PrintWriter(new StringWriter()), Optional.of(new Typing(typed)));
+                options, new UserTerminal(out, out, Cli.session(Map.of(), Optional.of((prompt, hidden) -> typed))));
         return new LocalFiles(context, new RepositorySpec())
                 .values(stack -> false)
                 .consent()
                 .test("new", Set.of("secrets.tfvars"));
-    }
-
-    private record Typing(String answer) implements Prompter {
-        @Override
-        public String line(String prompt) {
-            return answer;
-        }
-
-        @Override
-        public String secret(String prompt) {
-            return answer;
-        }
     }
 }

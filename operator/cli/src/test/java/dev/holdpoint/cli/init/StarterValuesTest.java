@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.EgressRule;
 import dev.holdpoint.cli.install.Home;
-import dev.holdpoint.cli.settings.SettingsInput;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 class StarterValuesTest {
     private static final String IMAGE = "example.com/holdpoint@sha256:" + "0".repeat(64);
@@ -62,12 +60,7 @@ class StarterValuesTest {
 
     private ObjectNode values(ClusterFacts cluster, String... flags) {
         InitOptions options = CommandLine.populateCommand(new InitOptions(), flags);
-        InitContext context = new InitContext(
-                options,
-                Map.of(),
-                new SettingsInput(new CommandLine(CommandSpec.create()).getCommandSpec()),
-                new PrintWriter(new StringWriter()),
-                Optional.empty());
+        InitContext context = new InitContext(options, Cli.terminal(new StringWriter()));
         return new StarterValues(context, Optional.of(new Home(home))).values(cluster);
     }
 

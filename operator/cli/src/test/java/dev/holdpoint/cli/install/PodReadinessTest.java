@@ -2,8 +2,8 @@ package dev.holdpoint.cli.install;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.cli.Cli;
 import dev.holdpoint.testing.KubeServer;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ final class PodReadinessTest {
               containerStatuses:
               - {name: main, restartCount: %d, state: {waiting: {reason: %s, message: '%s'}}}
             """.formatted(restarts, reason, message)).create();
-        new ProgressLog(new PrintWriter(new StringWriter()), Duration.ZERO)
+        new ProgressLog(Cli.terminal(new StringWriter()), Duration.ZERO)
                 .await(new PodReadiness(kube.client())::obstacle);
     }
 

@@ -7,12 +7,11 @@ import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.TerragruntSpec;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.state.ImportCluster;
 import dev.holdpoint.review.text.ImportCommandLine;
 import dev.holdpoint.testing.KubeServer;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +25,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** The stack secrets and states that {@code init} leaves for {@code install}. */
 final class PrivateFolderTest {
@@ -57,7 +54,7 @@ final class PrivateFolderTest {
     }
 
     private void store() {
-        ProgressLog log = new ProgressLog(new PrintWriter(out), Duration.ZERO);
+        ProgressLog log = new ProgressLog(Cli.terminal(out), Duration.ZERO);
         for (StackSecretFiles files : StackSecretFiles.read(local, settings)) {
             files.store(kube.client(), log);
             files.deleteStored(log);
@@ -103,20 +100,11 @@ final class PrivateFolderTest {
     private int offer(Path state, boolean consent) throws IOException {
         Files.writeString(
                 Files.createDirectories(local.root().resolve("states")).resolve("web"), "\ufeff" + state + "\r\n");
-        return offer(
-                StateToImport.of(
-                                stack, local, new SettingsInput(new CommandLine(new InstallCommand()).getCommandSpec()))
-                        .stream()
-                        .toList(),
-                question -> consent);
+        return offer(StateToImport.of(stack, local).stream().toList(), question -> consent);
     }
 
     private int offer(List<StateToImport> states, Predicate<String> consent) {
-        CommandSpec spec = new CommandLine(new InstallCommand())
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(out))
-                .getCommandSpec();
-        return new ImportOffer(kube.client(), spec, consent, " --context prod", Duration.ofSeconds(5))
+        return new ImportOffer(kube.client(), Cli.terminal(out), consent, " --context prod", Duration.ofSeconds(5))
                 .run(states, settings);
     }
 

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.doctor.DoctorChecks;
 import dev.holdpoint.cli.doctor.SettingsFindings;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.testing.KubeServer;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 /** {@code install} accepts the folder that the released {@code init} wrote. Its policy non-production has no stack. */
 final class ReleasedFolderTest {
@@ -17,9 +16,8 @@ final class ReleasedFolderTest {
     void the_folder_is_read_whole_and_its_signatures_verify() {
         InstallFolder folder = new InstallFolder(
                 Path.of(System.getProperty("holdpoint.root"), "operator/app/src/test/resources/compat/66e7d4ff/init"));
-        SettingsInput input = new SettingsInput(new CommandLine(new InstallCommand()).getCommandSpec());
-        ChartValues values = ChartValues.parse(folder.values(), input.text(folder.values()));
-        FolderSettings settings = FolderSettings.read(folder.settings(), input);
+        ChartValues values = ChartValues.parse(folder.values(), SettingsReader.text(folder.values()));
+        FolderSettings settings = FolderSettings.read(folder.settings());
 
         new FolderSignatures(values.rosterPin(), Map.of()).require(settings);
         try (KubeServer kube = new KubeServer()) {

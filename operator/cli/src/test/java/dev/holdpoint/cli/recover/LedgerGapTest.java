@@ -15,7 +15,6 @@ import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.admin.SettingsInGit;
 import dev.holdpoint.cli.doctor.SettingsProblem;
 import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.cli.settings.SettingsInput;
 import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.digest.Sha256;
@@ -63,7 +62,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 /** A forge is set back, and the signers continue with the real command, attestor, controller and apply gate. */
 @Tag("slow")
@@ -171,11 +169,7 @@ class LedgerGapTest {
     }
 
     private ChangeRepository prepare() throws Exception {
-        new SameClusterTakeover(
-                        world.kube.client(),
-                        new SettingsInput(new CommandLine(new RecoverCommand()).getCommandSpec()),
-                        new InstallFolder(home.resolve("config")),
-                        said::add)
+        new SameClusterTakeover(world.kube.client(), new InstallFolder(home.resolve("config")), said::add)
                 .prepare(source(), false, "");
         return (ChangeRepository) SettingsFile.read("", Files.readString(file("ChangeRepository")))
                 .getFirst();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.review.derive.PreviewOrigin;
 import dev.holdpoint.testing.Processes;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -52,7 +54,7 @@ class ShowCommandTest {
 
     /** Each file has its own name and the change's as its text. */
     private void publish(String name, String stack, String source, String... files) {
-        ChangeName change = ChangeName.parse(name);
+        ChangeName change = ChangeName.given(name);
         git(operator, "checkout", "-qb", change.branch());
         try {
             Path folder = Files.createDirectories(operator.resolve(change.folder()));
@@ -70,8 +72,12 @@ class ShowCommandTest {
 
     private String show(int exit, String words, Runnable... betweenPolls) {
         Iterator<Runnable> steps = List.of(betweenPolls).iterator();
+        AtomicLong nanos = new AtomicLong();
         Cli said = Cli.run(
-                new ShowCommand(any -> steps.next().run()),
+                new ShowCommand(new Poller.Time(nanos::get, slept -> {
+                    nanos.addAndGet(slept.toNanos());
+                    steps.next().run();
+                })),
                 Stream.concat(Stream.of("--clone", ci.toString()), Stream.of(words.split(" ")))
                         .toArray(String[]::new));
         assertThat(said.exit()).as(said.output()).isEqualTo(exit);

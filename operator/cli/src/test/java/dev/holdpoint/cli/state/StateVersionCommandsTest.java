@@ -109,7 +109,7 @@ final class StateVersionCommandsTest {
         assertThat(state("diff", "shop", "2", "--key", key).output()).isEqualTo("""
                 Serial 2 to 3: 1 added, 1 changed, 1 removed.
                   ~ aws_db_instance.main: instance_class, password
-                  + aws_sqs_queue.new["a?[2J"]
+                  + aws_sqs_queue.new["a\\u{1b}[2J"]
                   - aws_sqs_queue.old
                   ~ output.password
                 """);

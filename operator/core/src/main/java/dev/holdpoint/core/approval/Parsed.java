@@ -29,9 +29,14 @@ public sealed interface Parsed<T> {
      * @throws IllegalArgumentException with the reason, if there is none
      */
     default T orThrow() {
+        return orThrow(IllegalArgumentException::new);
+    }
+
+    /** The value; without one, throws the exception that {@code failure} makes of the reason. */
+    default T orThrow(Function<String, RuntimeException> failure) {
         return switch (this) {
             case Ok<T>(var value) -> value;
-            case Bad<T>(var reason) -> throw new IllegalArgumentException(reason);
+            case Bad<T>(var reason) -> throw failure.apply(reason);
         };
     }
 
@@ -41,5 +46,10 @@ public sealed interface Parsed<T> {
             case Ok<T>(var value) -> next.apply(value);
             case Bad<T>(var reason) -> new Bad<>(reason);
         };
+    }
+
+    /** The reason, if there is no value. */
+    default Optional<String> problem() {
+        return this instanceof Bad<T>(var reason) ? Optional.of(reason) : Optional.empty();
     }
 }
