@@ -87,6 +87,25 @@ final class ArchitectureRules {
         rules.put("JGit has one home", jgit());
         rules.put("SSH has one home", home("org.apache.sshd..", "git.."));
         rules.put("picocli has one home", home("picocli..", "cli..", "mcp..", "app.."));
+        rules.put("only the CLI's commands and options use picocli", picocliOnlyParses());
+        rules.put("the CLI has one error for bad input", oneUserError());
+        rules.put(
+                "the CLI reaches picocli's streams and errors in one place",
+                inCliOnly("CliCommand", "picocli.CommandLine(\\$ParameterException|\\$Model\\$CommandSpec)?\\..*"));
+        rules.put(
+                "the CLI has one terminal",
+                inCliOnly(
+                        "UserTerminal|UserSession|AdoptText",
+                        "java.io.Print(Writer|Stream).(print.*|format|write)|java.io.Console.*|.*UserSession.(input|keyboard)"));
+        rules.put("the CLI has one poller", inCliOnly("Poller", "java.*\\.(sleep|nanoTime|parkNanos)"));
+        rules.put(
+                "the CLI has one runner of programs",
+                inCliOnly("ProgramCall", "java.lang.(ProcessBuilder.*|Runtime.exec)"));
+        rules.put(
+                "the CLI shares its plain mappers",
+                inCliOnly(
+                        "Mappers|Outputs|InitialisedFolder|LocalState|RepositoryFileEdit",
+                        "com.fasterxml.*Mapper.<init>"));
         rules.put("CEL has one home", home("dev.cel..", "review.cel.."));
         rules.put("Tink has one home", home("com.google.crypto.tink..", "encryption"));
         rules.put("the AWS SDK has one home", home("software.amazon.awssdk..", "encryption.kms..", "aws.."));
@@ -243,6 +262,51 @@ final class ArchitectureRules {
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         packages("reconcile..", "controller..", "attestor..", "runner.gate..", "cli..", "app.."));
+    }
+
+    /** Both arguments are regular expressions: for simple class names, and for {@code CLASS.MEMBER}. */
+    private ArchRule inCliOnly(String homes, String members) {
+        return noClasses()
+                .that()
+                .resideInAPackage(root + ".cli..")
+                .and()
+                .haveNameNotMatching(".*\\.(" + homes + ")(\\$.*)?")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        members,
+                        access -> (access.getTargetOwner().getName() + "." + access.getName()).matches(members)));
+    }
+
+    private ArchRule picocliOnlyParses() {
+        DescribedPredicate<JavaClass> work = DescribedPredicate.describe(
+                "declare no command or option",
+                type -> Stream.concat(
+                                type.getAnnotations().stream(),
+                                type.getFields().stream().flatMap(field -> field.getAnnotations().stream()))
+                        .noneMatch(it ->
+                                it.getRawType().getName().matches("picocli.*\\$(Command|Option|Parameters|Mixin)")));
+        return noClasses()
+                .that(work)
+                .and()
+                .resideInAPackage(root + ".cli..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("picocli..");
+    }
+
+    /** Other exceptions stay inside their package, except {@code Clone.Odd}, which {@code verify} prints as its result. */
+    private ArchRule oneUserError() {
+        return classes()
+                .that()
+                .resideInAPackage(root + ".cli..")
+                .and()
+                .areAssignableTo(Throwable.class)
+                .and()
+                .arePublic()
+                .and()
+                .doNotHaveSimpleName("Odd")
+                .should()
+                .beAssignableTo(root + ".cli.UserError");
     }
 
     private String[] packages(String... names) {
