@@ -103,9 +103,7 @@ final class ArchitectureRules {
                 inCliOnly("ProgramCall", "java.lang.(ProcessBuilder.*|Runtime.exec)"));
         rules.put(
                 "the CLI shares its plain mappers",
-                inCliOnly(
-                        "Mappers|Outputs|InitialisedFolder|LocalState|RepositoryFileEdit",
-                        "com.fasterxml.*Mapper.<init>"));
+                inCliOnly("Mappers|Outputs|InitialisedFolder|LocalState", "com.fasterxml.*Mapper.<init>"));
         rules.put("CEL has one home", home("dev.cel..", "review.cel.."));
         rules.put("Tink has one home", home("com.google.crypto.tink..", "encryption"));
         rules.put("the AWS SDK has one home", home("software.amazon.awssdk..", "encryption.kms..", "aws.."));
@@ -129,6 +127,7 @@ final class ArchitectureRules {
                         "review.cel..",
                         "review.text..",
                         "review.scan..",
+                        "settings.edit",
                         "settings.proposal",
                         "settings"));
         rules.put("the Kubernetes client has its homes", kubernetesClient());

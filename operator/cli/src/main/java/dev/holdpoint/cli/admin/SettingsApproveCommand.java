@@ -88,13 +88,19 @@ public final class SettingsApproveCommand extends CliCommand {
                             : "several branches have the head of " + pull + "; delete all but its own: "
                                     + String.join(", ", branches)));
         }
-        try (PullRequestRoute route = new PullRequestRoute(ledger, terminal, options.timeout(), head)) {
-            return route.follow(
-                    route.sign(proposal, options.key())
-                            ? SettingsProposal.between(ledger.inForce(), fork, route.push(branches.getFirst()))
-                            : proposal,
-                    pull.number());
+        if (branches.isEmpty()
+                && proposal.edits().stream().map(SettingsEdit::after).anyMatch(ledger.files(ledger.base())::isBehind)
+                && remote.fetch(pull.number()).equals(head)) {
+            terminal.say(
+                    "No signature is missing, but this pull request is closed or from a fork, so a person must merge it.");
+            return false;
         }
+        PullRequestRoute route = new PullRequestRoute(ledger, terminal, options.timeout(), head);
+        return route.follow(
+                route.sign(proposal, options.key())
+                        ? SettingsProposal.between(ledger.inForce(), fork, route.push(branches.getFirst()))
+                        : proposal,
+                pull.number());
     }
 
     private boolean ofBase(LedgerSettings ledger) {
@@ -121,16 +127,15 @@ public final class SettingsApproveCommand extends CliCommand {
                                 .toList(),
                 List.of());
         String title = "Sign the merged settings";
-        try (PullRequestRoute route = new PullRequestRoute(ledger, terminal, options.timeout(), base)) {
-            if (route.isUnderWay(title)) {
-                return false;
-            }
-            if (route.sign(proposal, options.key())) {
-                return route.open(title);
-            }
-            terminal.say("This is merged, and not in force yet"
-                    + proposal.missing().stream().map(it -> "; " + it).collect(Collectors.joining()) + ".");
+        PullRequestRoute route = new PullRequestRoute(ledger, terminal, options.timeout(), base);
+        if (route.isUnderWay(title)) {
             return false;
         }
+        if (route.sign(proposal, options.key())) {
+            return route.open(title);
+        }
+        terminal.say("This is merged, and not in force yet"
+                + proposal.missing().stream().map(it -> "; " + it).collect(Collectors.joining()) + ".");
+        return false;
     }
 }

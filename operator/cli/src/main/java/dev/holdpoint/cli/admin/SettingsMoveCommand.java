@@ -56,9 +56,8 @@ public final class SettingsMoveCommand extends CliCommand {
             terminal.say("When you have their signatures, run this command again.");
             return Exit.HUMANS;
         }
-        try (PullRequestRoute route = new PullRequestRoute(ledger, terminal, options.timeout())) {
-            terminal.say("Done: " + route.catchUp(folder.settings()) + ".");
-        }
+        PullRequestRoute route = new PullRequestRoute(ledger, terminal, options.timeout());
+        terminal.say("Done: " + route.catchUp(folder.settings()) + ".");
         return Exit.DONE;
     }
 
@@ -66,8 +65,8 @@ public final class SettingsMoveCommand extends CliCommand {
         ChangeRepository old = ledger.inForce().repository();
         ChangeRepository next = (ChangeRepository) new CanonicalSettings().unsigned(old, old.getSpec().version + 1);
         next.getSpec().settingsPath = RepoPath.SETTINGS;
-        try (KubernetesClient client = cluster.client();
-                SettingsRoute route = new InstallerRoute(client, Optional.of(root), terminal, options.timeout())) {
+        try (KubernetesClient client = cluster.client()) {
+            SettingsRoute route = new InstallerRoute(client, Optional.of(root), terminal, options.timeout());
             DocumentEditor editor = route.editor(old);
             if (SettingsSet.same(editor.object(), old)) {
                 terminal.say("Signing `settingsPath: " + RepoPath.SETTINGS + "` into " + editor.file()

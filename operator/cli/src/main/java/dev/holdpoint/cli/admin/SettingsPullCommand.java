@@ -6,7 +6,7 @@ import dev.holdpoint.cli.install.FolderContents;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.ledger.CloneOptions;
 import dev.holdpoint.cli.route.LedgerSettings;
-import dev.holdpoint.cli.settings.SettingsFolder;
+import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.SettingsTree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.SettingsRecorded;
@@ -48,7 +48,7 @@ public final class SettingsPullCommand extends CliCommand {
                 .orElseGet(() -> Path.of(ledger.remote().git().value("rev-parse", "--show-toplevel"), ledger.folder()));
         SettingsTree tree = new SettingsTree(
                 folder,
-                Files.exists(folder) ? SettingsFolder.files(folder) : List.of(),
+                Files.exists(folder) ? SettingsBuffer.readAll(folder) : List.of(),
                 ledger.inForce().people());
         List<HasMetadata> inForce = named.isPresent() ? ledger.inForce().all(HasMetadata.class) : ledger.deliverable();
         Set<Sha256> recorded = ledger.history().proven().stream()
@@ -67,8 +67,9 @@ public final class SettingsPullCommand extends CliCommand {
                                 "Kept " + SettingsSet.key(it) + " in "
                                         + tree.find(it).orElseThrow().file()
                                         + ", which has edits that were never in force. To discard them, delete it and run this again."));
-        tree.catchUp(edited.get(false))
-                .forEach(it -> terminal.say("Wrote " + SettingsSet.key(it) + " version " + SettingsSet.version(it)));
+        List<HasMetadata> newer = tree.catchUp(edited.get(false));
+        SettingsBuffer.save(tree.touched());
+        newer.forEach(it -> terminal.say("Wrote " + SettingsSet.key(it) + " version " + SettingsSet.version(it)));
         terminal.say(tree.touched().size() + " files of " + folder + " changed.");
         return Exit.DONE;
     }

@@ -9,6 +9,7 @@ import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.settings.CrdSchema;
 import dev.holdpoint.settings.TextEncoding;
 import dev.holdpoint.settings.YamlDocuments;
+import dev.holdpoint.settings.edit.SettingsYaml;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

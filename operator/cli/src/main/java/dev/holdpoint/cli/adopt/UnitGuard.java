@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.GuardSpec;
+import dev.holdpoint.settings.edit.SettingsYaml;
 import java.util.List;
 
 /** The guard that takes the place of a Terragrunt unit's {@code prevent_destroy}. */

@@ -78,12 +78,21 @@ public final class GitWork {
 
     /** The same as {@link #run}, for output that need not be text. */
     public byte[] bytes(String... words) {
-        ProgramCall.Result raw = fed("", words);
+        return checked("", words).bytes();
+    }
+
+    /** The same as {@link #value}, with this standard input. */
+    String valueFor(String input, String... words) {
+        return checked(input, words).output().strip();
+    }
+
+    private ProgramCall.Result checked(String input, String... words) {
+        ProgramCall.Result raw = fed(input, words);
         if (raw.exit() != 0) {
             throw new Unavailable(
                     "git " + String.join(" ", words) + ": " + raw.errors().strip());
         }
-        return raw.bytes();
+        return raw;
     }
 
     /** The password that the user's credential helper has for a URL. Nobody is asked for one. */

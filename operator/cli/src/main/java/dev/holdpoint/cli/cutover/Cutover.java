@@ -58,9 +58,8 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, UserTermin
         cluster.awaitInForce();
         int exit = Exit.DONE;
         if (stack.getSpec().observes()) {
-            try (SettingsRoute route = user.route()) {
-                exit = enforce(route, stack, backend.get());
-            }
+            SettingsRoute route = user.route();
+            exit = enforce(route, stack, backend.get());
         }
         return exit == Exit.DONE ? moveState(backend.get(), history) : exit;
     }

@@ -5,11 +5,11 @@ import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.settings.edit.SettingsYaml;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,8 @@ record StackFile(
     Optional<InstallFolder> folder() {
         return Stream.iterate(editor.file().toAbsolutePath().normalize().getParent(), Objects::nonNull, Path::getParent)
                 .map(InstallFolder::new)
-                .filter(it -> Files.exists(it.values())
+                .filter(it -> editor.buffer().isFromDisk()
+                        && Files.exists(it.values())
                         && editor.file().toAbsolutePath().normalize().startsWith(it.settings()))
                 .findFirst()
                 .or(known);

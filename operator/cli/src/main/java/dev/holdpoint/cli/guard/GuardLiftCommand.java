@@ -1,7 +1,5 @@
 package dev.holdpoint.cli.guard;
 
-import dev.holdpoint.api.DeletionGuard;
-import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.CliCommand;
@@ -10,32 +8,24 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.InstallerRoute;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.cli.route.RouteOptions;
 import dev.holdpoint.cli.route.SettingsRoute;
-import dev.holdpoint.cli.route.SigningPrompt;
-import dev.holdpoint.cli.settings.DocumentEditor;
-import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.dataloss.DataKind;
-import dev.holdpoint.core.verdict.input.TestedBackup;
 import dev.holdpoint.review.derive.Disposal;
 import dev.holdpoint.review.text.LiftsFile;
-import dev.holdpoint.settings.proposal.SettingsSet;
+import dev.holdpoint.settings.edit.SettingsYaml;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
@@ -122,13 +112,11 @@ public final class GuardLiftCommand extends CliCommand {
         Optional<LedgerSettings> ledger =
                 folder == null && cluster.flags().isEmpty() ? routing.ledgerIfInRepository(terminal) : Optional.empty();
         if (ledger.isPresent()) {
-            try (SettingsRoute route = new PullRequestRoute(ledger.get(), terminal, routing.timeout())) {
-                return liftBy(route, () -> RefusedChange.inGit(ledger.get(), subject.change, terminal));
-            }
+            SettingsRoute route = new PullRequestRoute(ledger.get(), terminal, routing.timeout());
+            return liftBy(route, () -> RefusedChange.inGit(ledger.get(), subject.change, terminal));
         }
-        try (KubernetesClient client = cluster.client();
-                SettingsRoute route =
-                        new InstallerRoute(client, Optional.ofNullable(folder), terminal, routing.timeout())) {
+        try (KubernetesClient client = cluster.client()) {
+            SettingsRoute route = new InstallerRoute(client, Optional.ofNullable(folder), terminal, routing.timeout());
             return liftBy(route, () -> RefusedChange.inCluster(client, subject.change));
         }
     }
@@ -195,39 +183,24 @@ public final class GuardLiftCommand extends CliCommand {
         if (route.isUnderWay(title)) {
             return Exit.HUMANS;
         }
+        LiftSigner signer = new LiftSigner(terminal, options, routing.key(), wanted -> {
+            if (subject.change != null) {
+                route.confirmLoss(wanted.addresses(), digest, confirmed != null);
+            }
+        });
         boolean complete = route.deliver(
-                title, all.stream().map(wanted -> lift(wanted, notes)).toList());
+                title, all.stream().map(wanted -> signer.lift(wanted, notes)).toList());
         if (complete) {
             terminal.say("The lift is in force. Now " + nextStep
                     + ": a change that was opened before the lift stays refused.");
-        } else if (route instanceof PullRequestRoute) {
-            terminal.say("Once it is in force, " + nextStep + ".");
         } else {
-            terminal.say("When you have their signatures, apply it:");
-            terminal.say("  " + command + (folder == null ? "" : " --dir " + ShellWord.of(folder)) + cluster.flags());
+            route.howToFinish(
+                            command + (folder == null ? "" : " --dir " + ShellWord.of(folder)) + cluster.flags(),
+                            nextStep)
+                    .forEach(terminal::say);
         }
         notes.forEach(terminal::say);
         return complete ? Exit.DONE : Exit.HUMANS;
-    }
-
-    /** Returns the signed file. */
-    private DocumentEditor lift(WantedLifts wanted, List<String> notes) {
-        AppliedGuard applied = wanted.guard();
-        GuardFile file = new GuardFile(applied.route().editor(applied.guard()));
-        List<GuardLift> lifts = sign(wanted, file);
-        for (int i = 0; i < lifts.size(); i++) {
-            if (lifts.get(i).dataNotNeeded != null
-                    && Boolean.TRUE.equals(wanted.lifts().get(i).waits)) {
-                notes.add("Note: without a backup, " + lifts.get(i).address
-                        + " can be destroyed only by a plan that is made 24 hours after the lift came into force.");
-            }
-        }
-        notes.addAll(KeyAgeNotes.of(
-                file.editor().roster(),
-                applied.guard().getSpec().stack,
-                user.clock().instant(),
-                Collections.min(lifts.stream().map(GuardLiftCommand::end).toList())));
-        return file.editor();
     }
 
     private boolean needsBackup(StackSpec stack, TypeFacts facts, String address) {
@@ -243,83 +216,5 @@ public final class GuardLiftCommand extends CliCommand {
             return false;
         }
         return true;
-    }
-
-    /** Keeps the lifts that the file has already, so that running the command again completes them. */
-    private List<GuardLift> sign(WantedLifts wanted, GuardFile file) {
-        AppliedGuard applied = wanted.guard();
-        DeletionGuard checked = file.guard();
-        file.requireBasedOn(applied.guard());
-        Instant now = user.clock().instant();
-        Function<LiftStatus, Optional<GuardLift>> written = it ->
-                file.lift(it, now).filter(lift -> options.isMetBy(lift, it.needsBackup, now) && !applied.hasUsed(lift));
-        List<GuardLift> kept = wanted.lifts().stream()
-                .flatMap(it -> written.apply(it).stream())
-                .toList();
-        if (kept.size() == wanted.lifts().size() && file.editor().missing().isEmpty()) {
-            kept.forEach(lift -> describe(applied, lift));
-            return kept;
-        }
-        applied.requireInForce();
-        UserKey own = file.editor().key(routing.key(), user.environment());
-        file.requireNoUnseenLift(applied.guard(), wanted.addresses(), own);
-        List<GuardLift> lifts = wanted.lifts().stream()
-                .map(it -> written.apply(it).orElseGet(() -> options.lift(it, terminal::ask, user.clock())))
-                .toList();
-        lifts.forEach(lift -> describe(applied, lift));
-        boolean signed = file.editor().isSignedBy(own);
-        if (!signed && kept.stream().anyMatch(lift -> !GuardFile.contains(applied.guard(), lift))) {
-            confirm(
-                    "Somebody else wrote this lift. Sign it?",
-                    "To sign this lift, run:\n  " + file.editor().signCommand());
-        } else if (subject.change != null
-                && (confirmed == null || applied.route() instanceof PullRequestRoute)
-                && (!signed || file.differsFrom(lifts))) {
-            confirm(wanted);
-        }
-        if (!SettingsSet.same(checked, file.guard())) {
-            throw UserError.badInput("nothing was signed: " + file.editor().file()
-                    + " was edited meanwhile. Read it, and run this command again");
-        }
-        if (file.differsFrom(lifts)) {
-            file.add(lifts, applied.guard(), own, now);
-        } else if (!signed) {
-            file.editor().sign(own);
-        }
-        terminal.say("Signed version " + file.guard().getSpec().version + " of the guard " + applied.name() + ".");
-        return lifts;
-    }
-
-    private void confirm(WantedLifts wanted) {
-        if (wanted.guard().route() instanceof PullRequestRoute) {
-            new SigningPrompt(terminal).type(wanted.addresses());
-        } else {
-            confirm("Sign this?", "Without a terminal, read the list above, and add --confirm " + digest);
-        }
-    }
-
-    private void confirm(String question, String otherwise) {
-        if (!terminal.confirms(question)) {
-            throw new UserError(Exit.HUMANS, "nothing was signed. " + otherwise);
-        }
-    }
-
-    private void describe(AppliedGuard applied, GuardLift lift) {
-        terminal.say("Lift of " + applied.name() + " for " + lift.address + ", until " + lift.until);
-        if (lift.dataNotNeeded != null) {
-            terminal.say("No backup exists, and the data is not needed: " + lift.dataNotNeeded);
-        }
-        if (lift.backup != null) {
-            terminal.say("Backup: " + lift.backup.copy + ", taken " + lift.backup.taken + ", restored "
-                    + lift.backup.restored);
-        }
-    }
-
-    private static Instant end(GuardLift lift) {
-        Instant until = Instant.parse(lift.until);
-        return lift.backup == null
-                ? until
-                : Collections.min(
-                        List.of(until, Instant.parse(lift.backup.taken).plus(TestedBackup.FRESH)));
     }
 }

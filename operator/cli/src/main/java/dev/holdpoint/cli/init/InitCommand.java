@@ -10,6 +10,7 @@ import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.install.Home;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.MissingSignatures;
+import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.cli.settings.SettingsSigner;
 import dev.holdpoint.cli.settings.UserKey;
@@ -155,7 +156,7 @@ public final class InitCommand extends CliCommand {
     private void sign(InitContext context, InstallFolder folder, List<Path> written, UserKey key) {
         try {
             int count = new SettingsSigner(key.file())
-                    .sign(written, signer -> {
+                    .signAndSave(written.stream().map(SettingsBuffer::read).toList(), signer -> {
                         if (!signer.equals(key.key())) {
                             throw UserError.badInput(
                                     key.file() + " does not match its .pub file, so the roster lists another key");

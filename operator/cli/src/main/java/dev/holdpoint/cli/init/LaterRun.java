@@ -13,13 +13,13 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.SettingsReader;
-import dev.holdpoint.cli.settings.SettingsSigner;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.edit.DocumentSignatures;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,10 +88,10 @@ final class LaterRun {
     private boolean isTrusted(HasMetadata object) {
         CanonicalSettings texts = new CanonicalSettings();
         SettingsDocument document = texts.document(object);
-        return key.map(own -> SettingsSigner.signedBy(document, own.key())
+        return key.map(own -> DocumentSignatures.signedBy(document, own.key())
                         || (all(ApproverRoster.class).count() == 1
                                 && all(ApproverRoster.class)
-                                        .allMatch(it -> SettingsSigner.signedBy(texts.document(it), own.key()))
+                                        .allMatch(it -> DocumentSignatures.signedBy(texts.document(it), own.key()))
                                 && SignaturePolicy.settings(document, Optional.empty(), roster)
                                         instanceof Standing.InForce))
                 .orElse(true);

@@ -8,7 +8,7 @@ import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
-import dev.holdpoint.cli.settings.SettingsReader;
+import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.forge.ForgeDirectory;
@@ -31,13 +31,14 @@ final class RosterAddition {
     /** Looks the accounts up, and writes nothing. */
     RosterAddition(InitContext context, InstallFolder folder, RepositorySpec repository, Optional<UserKey> own) {
         this.context = context;
-        List<HasMetadata> objects = SettingsReader.objects(folder.roster());
+        SettingsBuffer file = SettingsBuffer.read(folder.roster());
+        List<HasMetadata> objects = file.objects();
         ApproverRoster roster = objects.stream()
                 .filter(ApproverRoster.class::isInstance)
                 .map(ApproverRoster.class::cast)
                 .findFirst()
                 .orElseThrow();
-        editor = new DocumentEditor(folder.roster(), objects.indexOf(roster), roster);
+        editor = new DocumentEditor(file, objects.indexOf(roster), roster);
         key = own.orElseThrow(() -> UserError.badInputLine(
                 "--author and --bot edit the roster, and no key in ~/.ssh may sign it; name yours with --key, or ask "
                         + String.join(" or ", roster.getSpec().settingsSigners)));
@@ -112,6 +113,7 @@ final class RosterAddition {
         ApproverRoster next = (ApproverRoster) new CanonicalSettings().unsigned(editor.people(), version);
         added.addTo(next.getSpec());
         editor.revise(next, key);
+        SettingsBuffer.save(List.of(editor.buffer()));
         context.say("");
         context.say("Wrote and signed version " + version + " of " + editor.file() + ".");
         return editor.missing().stream()

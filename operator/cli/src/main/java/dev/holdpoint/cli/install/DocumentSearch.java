@@ -3,8 +3,8 @@ package dev.holdpoint.cli.install;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.settings.DocumentEditor;
+import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.SettingsFolder;
-import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Files;
@@ -20,21 +20,24 @@ import java.util.stream.Stream;
  *
  * @param named the folder or file of {@code --dir}
  * @param roster the cluster's
+ * @param read the files so far, so that edits of two documents in one file add up
  */
-record DocumentSearch(Optional<Path> named, Map<String, String> environment, ApproverRoster roster) {
+record DocumentSearch(
+        Optional<Path> named, Map<String, String> environment, ApproverRoster roster, Map<Path, SettingsBuffer> read) {
     /** Searches the folders in order, and skips those of other installations. */
     public Optional<DocumentEditor> find(Class<? extends HasMetadata> kind, String name) {
         for (Path folder : folders()) {
             Optional<DocumentEditor> found = Optional.empty();
             boolean otherRoster = false;
             for (Path file : SettingsFolder.files(folder)) {
-                List<HasMetadata> objects = SettingsReader.objects(file);
+                SettingsBuffer buffer = read.computeIfAbsent(file, SettingsBuffer::read);
+                List<HasMetadata> objects = buffer.objects();
                 for (int i = 0; i < objects.size(); i++) {
                     HasMetadata object = objects.get(i);
                     otherRoster |= object instanceof ApproverRoster && !SettingsSet.same(object, roster);
                     if (kind.isInstance(object)
                             && name.equals(object.getMetadata().getName())) {
-                        found = Optional.of(new DocumentEditor(file, i, roster));
+                        found = Optional.of(new DocumentEditor(buffer, i, roster));
                     }
                 }
             }

@@ -4,12 +4,14 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
+import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.SettingsTree;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.settings.CanonicalSettings;
@@ -20,7 +22,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -35,7 +37,6 @@ public final class InstallerRoute implements SettingsRoute {
     private final Duration timeout;
     private final SettingsSet current;
     private final DocumentSearch search;
-    private final List<DocumentEditor> created = new ArrayList<>();
 
     /** Without a folder, it searches those that the user has installed from. */
     public InstallerRoute(KubernetesClient client, Optional<Path> folder, UserTerminal terminal, Duration timeout) {
@@ -43,7 +44,7 @@ public final class InstallerRoute implements SettingsRoute {
         this.terminal = terminal;
         this.timeout = timeout;
         this.current = new SettingsSet(new ClusterSettings(client).all().values());
-        this.search = new DocumentSearch(folder, terminal.user().environment(), current.people());
+        this.search = new DocumentSearch(folder, terminal.user().environment(), current.people(), new HashMap<>());
     }
 
     @Override
@@ -92,9 +93,7 @@ public final class InstallerRoute implements SettingsRoute {
             throw UserError.badInputLine(
                     "the file of the new " + word(guard) + " exists in " + folder.resolve("guards") + "; rename it");
         }
-        created.add(
-                new SettingsTree(folder, List.of(), current.people()).put(new CanonicalSettings().unsigned(guard, 1)));
-        return created.getLast();
+        return new SettingsTree(folder, List.of(), current.people()).put(new CanonicalSettings().unsigned(guard, 1));
     }
 
     @Override
@@ -110,6 +109,7 @@ public final class InstallerRoute implements SettingsRoute {
 
     @Override
     public boolean deliver(String title, List<DocumentEditor> editors) {
+        SettingsBuffer.save(editors.stream().map(DocumentEditor::buffer).toList());
         boolean complete = true;
         for (DocumentEditor editor : editors) {
             List<String> missing = editor.missing();
@@ -127,6 +127,20 @@ public final class InstallerRoute implements SettingsRoute {
             }
         }
         return complete;
+    }
+
+    @Override
+    public void confirmLoss(List<String> subjects, String digest, boolean digestGiven) {
+        if (!digestGiven && !terminal.confirms("Sign this?")) {
+            throw new UserError(
+                    Exit.HUMANS,
+                    "nothing was signed. Without a terminal, read the list above, and add --confirm " + digest);
+        }
+    }
+
+    @Override
+    public List<String> howToFinish(String command, String nextStep) {
+        return List.of("When you have their signatures, apply it:", "  " + command);
     }
 
     private Optional<HasMetadata> stored(HasMetadata like) {
@@ -171,17 +185,5 @@ public final class InstallerRoute implements SettingsRoute {
                             + ". Unless the change imports it, check the address and its instance key, and lift that one");
         }
         return guard.getSpec().lifts.stream().anyMatch(it -> has(guard.getStatus().lifted, it));
-    }
-
-    /** An unsigned new guard in the folder would stop the next {@code install}. */
-    @Override
-    public void close() {
-        created.stream()
-                .filter(it -> new CanonicalSettings()
-                                .document(it.object())
-                                .signatures()
-                                .isEmpty()
-                        && !it.file().toFile().delete())
-                .forEach(it -> terminal.say("Delete the unsigned " + it.file()));
     }
 }

@@ -44,12 +44,11 @@ final class SettingsInRepository {
                                 .isCloneOf(PullRequestName.normalized(spec.url.replaceFirst("^\\w+://", ""))))
                         .ifPresentOrElse(
                                 remote -> {
-                                    try (PullRequestRoute route = new PullRequestRoute(
+                                    PullRequestRoute route = new PullRequestRoute(
                                             new LedgerSettings(remote, terminal, Optional.of(pin)),
                                             terminal,
-                                            Duration.ZERO)) {
-                                        log.ok(route.catchUp(folder.settings()));
-                                    }
+                                            Duration.ZERO);
+                                    log.ok(route.catchUp(folder.settings()));
                                 },
                                 () -> log.warn(later));
             } catch (UserError | Stalled | Unavailable e) {

@@ -14,8 +14,7 @@ import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
-import dev.holdpoint.cli.settings.SettingsFolder;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.SettingsTree;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
@@ -72,7 +71,7 @@ final class SameClusterTakeover {
                     "no repository of this cluster is stopped, so there is nothing to take over; see `holdpoint doctor`");
         }
         SettingsTree tree =
-                new SettingsTree(folder.settings(), SettingsFolder.files(folder.settings()), cluster.people());
+                new SettingsTree(folder.settings(), SettingsBuffer.readAll(folder.settings()), cluster.people());
         List<HasMetadata> signed = new ArrayList<>();
         List<RecoverySpec> drafts = new ArrayList<>();
         for (ChangeRepository repository : stopped) {
@@ -103,6 +102,7 @@ final class SameClusterTakeover {
         for (int i = 0; i < stopped.size(); i++) {
             write(tree, stopped.get(i), drafts.get(i));
         }
+        SettingsBuffer.save(tree.touched());
         String dir = ShellWord.of(folder.root());
         say.accept("");
         say.accept("Next:");
@@ -193,8 +193,11 @@ final class SameClusterTakeover {
             say.accept(own.file() + " is prepared already, and keeps its signatures.");
             return;
         }
-        RepositoryFileEdit.write(
-                new SettingsInput(), own.file(), installed.getMetadata().getName(), next.getSpec());
+        ChangeRepository edited = (ChangeRepository) texts.unsigned(own.object(), next.getSpec().version);
+        edited.getSpec().operatorKey = next.getSpec().operatorKey;
+        edited.getSpec().attestorKey = next.getSpec().attestorKey;
+        edited.getSpec().recovery = recovery;
+        tree.put(edited);
         say.accept("Wrote version " + next.getSpec().version + " of " + own.file()
                 + (SettingsSet.same(own.object(), next)
                         ? "."

@@ -6,7 +6,7 @@ import dev.holdpoint.api.RecoverySpec;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.install.FolderContents;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.Takeovers;
@@ -189,8 +189,9 @@ final class TakeoverDraft {
         if (texts.document(repository).fingerprint().equals(before.fingerprint())) {
             say.accept(file + " is prepared already, and keeps its signatures.");
         } else {
-            RepositoryFileEdit.write(
-                    new SettingsInput(), file, repository.getMetadata().getName(), spec);
+            SettingsBuffer buffer = SettingsBuffer.read(file);
+            buffer.draft(repository);
+            SettingsBuffer.save(List.of(buffer));
             say.accept("Wrote version " + spec.version + " of " + file + ".");
         }
     }

@@ -9,6 +9,7 @@ import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.proposal.FieldDifference;
 import dev.holdpoint.settings.proposal.SettingsProposal;
 import dev.holdpoint.settings.proposal.SettingsSet;
+import dev.holdpoint.settings.proposal.SignerText;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -53,26 +54,25 @@ public abstract class DraftCommand extends CliCommand {
 
     @Override
     protected final int run() {
-        try (PullRequestRoute route =
-                new PullRequestRoute(options.ledger(terminal, Optional.empty()), terminal, options.timeout())) {
-            String title = draft(route);
-            SettingsProposal proposal = route.drafted();
+        PullRequestRoute route =
+                new PullRequestRoute(options.ledger(terminal, Optional.empty()), terminal, options.timeout());
+        String title = draft(route);
+        SettingsProposal proposal = route.drafted();
 
-            if (proposal.edits().stream()
-                    .allMatch(edit ->
-                            FieldDifference.of(edit.before(), edit.after()).isEmpty())) {
-                terminal.say("This is in force already.");
-                return Exit.DONE;
-            }
-            if (route.isUnderWay(title)) {
-                return Exit.HUMANS;
-            }
-            if (sign || options.key().isPresent()) {
-                route.sign(proposal, options.key());
-            } else {
-                new SigningPrompt(terminal).show(proposal);
-            }
-            return route.open(title) ? Exit.DONE : Exit.HUMANS;
+        if (proposal.edits().stream()
+                .allMatch(
+                        edit -> FieldDifference.of(edit.before(), edit.after()).isEmpty())) {
+            terminal.say("This is in force already.");
+            return Exit.DONE;
         }
+        if (route.isUnderWay(title)) {
+            return Exit.HUMANS;
+        }
+        if (sign || options.key().isPresent()) {
+            route.sign(proposal, options.key());
+        } else {
+            SignerText.ofEdits(proposal).forEach(terminal::say);
+        }
+        return route.open(title) ? Exit.DONE : Exit.HUMANS;
     }
 }

@@ -8,8 +8,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.settings.DocumentEditor;
-import dev.holdpoint.cli.settings.SettingsFolder;
-import dev.holdpoint.cli.settings.SettingsReader;
+import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.ledger.OrderHistory;
 import dev.holdpoint.ports.Repository;
@@ -20,6 +19,7 @@ import dev.holdpoint.settings.proposal.SettingsEdit;
 import dev.holdpoint.settings.proposal.SettingsFiles;
 import dev.holdpoint.settings.proposal.SettingsProposal;
 import dev.holdpoint.settings.proposal.SettingsSet;
+import dev.holdpoint.settings.proposal.SignerText;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,7 +90,17 @@ public final class PullRequestRoute implements SettingsRoute {
 
     @Override
     public String howToEdit(DocumentEditor editor) {
-        return "in a pull request that edits " + checkout.pathOf(editor.file());
+        return "in a pull request that edits " + LocalPaths.withSlashes(editor.file());
+    }
+
+    @Override
+    public void confirmLoss(List<String> subjects, String digest, boolean digestGiven) {
+        new SigningPrompt(terminal).type(subjects);
+    }
+
+    @Override
+    public List<String> howToFinish(String command, String nextStep) {
+        return List.of("Once it is in force, " + nextStep + ".");
     }
 
     @Override
@@ -127,7 +137,7 @@ public final class PullRequestRoute implements SettingsRoute {
 
     /** Shows the edits, asks, and signs exactly those. Returns false if the user had signed them all. */
     public boolean sign(SettingsProposal proposal, Optional<Path> key) {
-        SigningPrompt prompt = new SigningPrompt(terminal);
+
         List<DocumentEditor> editors = proposal.edits().stream()
                 .filter(edit -> edit.missing().isPresent())
                 .map(this::toSign)
@@ -136,19 +146,14 @@ public final class PullRequestRoute implements SettingsRoute {
                 .findFirst()
                 .map(it -> it.key(key, terminal.user().environment()));
         proposal.edits().forEach(new TrustedCode(ledger, terminal)::show);
-        prompt.show(proposal);
+        SignerText.ofEdits(proposal).forEach(terminal::say);
         List<DocumentEditor> unsigned =
                 editors.stream().filter(it -> !it.isSignedBy(own.orElseThrow())).toList();
         if (unsigned.isEmpty()) {
             return false;
         }
-        prompt.confirm(proposal);
-        // The files are written again, because another process of the user could have edited them during the questions.
-        for (SettingsEdit edit : proposal.edits()) {
-            if (edit.missing().isPresent()) {
-                toSign(edit).sign(own.orElseThrow());
-            }
-        }
+        new SigningPrompt(terminal).confirm(proposal);
+        unsigned.forEach(it -> it.sign(own.orElseThrow()));
         terminal.say("Signed with " + own.orElseThrow().file() + ".");
         return true;
     }
@@ -213,6 +218,7 @@ public final class PullRequestRoute implements SettingsRoute {
             return false;
         }
         terminal.say("No signature is missing. Waiting for Holdpoint to merge it, under the branch's rules ...");
+        terminal.say("If those require a review, ask for it now. Holdpoint also merges if you stop waiting.");
         if (!ledger.awaitMerged(
                 proposal.edits().stream().map(SettingsEdit::after).toList(), timeout)) {
             terminal.say(
@@ -231,10 +237,10 @@ public final class PullRequestRoute implements SettingsRoute {
         }
         if (branches.drafted(CATCH_UP).isEmpty()) {
             SettingsSet wanted = new SettingsSet(ledger.deliverable());
-            for (Path file : SettingsFolder.files(local)) {
-                List<HasMetadata> documents = SettingsReader.objects(file);
+            for (SettingsBuffer file : SettingsBuffer.readAll(local)) {
+                List<HasMetadata> documents = file.objects();
                 if (documents.stream().allMatch(wanted::has)) {
-                    addFile(LocalPaths.withSlashes(local.relativize(file)), SettingsReader.text(file), documents);
+                    addFile(LocalPaths.withSlashes(local.relativize(file.file())), file.text(), documents);
                 }
             }
             checkout.tree.catchUp(ledger.deliverable());
@@ -243,10 +249,5 @@ public final class PullRequestRoute implements SettingsRoute {
         return "a "
                 + (ledger.repository().forge == null ? "branch below " + Repository.SETTINGS_BRANCHES : "pull request")
                 + " adds the settings in force to " + ledger.folder() + ", where you edit them from now on";
-    }
-
-    @Override
-    public void close() {
-        checkout.close();
     }
 }

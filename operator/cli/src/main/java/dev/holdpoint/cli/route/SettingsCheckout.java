@@ -1,28 +1,25 @@
 package dev.holdpoint.cli.route;
 
-import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
-import dev.holdpoint.cli.host.LocalPaths;
+import dev.holdpoint.cli.clone.TreeWriter;
+import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.SettingsTree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.ports.CommitStyle;
-import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.settings.TextEncoding;
 import dev.holdpoint.settings.proposal.SettingsFiles;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A temporary copy of one commit's settings. The user's files and index stay as they are. */
-final class SettingsCheckout implements AutoCloseable {
+/** One commit's settings, in memory. The user's files and index stay as they are. */
+final class SettingsCheckout {
     final SettingsFiles files;
     final SettingsTree tree;
 
-    private final TemporaryFolder temporary = TemporaryFolder.create();
     private final LedgerSettings ledger;
     private final String parent;
 
@@ -35,27 +32,14 @@ final class SettingsCheckout implements AutoCloseable {
                 .map(SettingsFiles.Located::path)
                 .collect(Collectors.toSet());
         tree = new SettingsTree(
-                temporary.path().resolve(ledger.folder()),
+                Path.of(ledger.folder()),
                 entries.stream()
                         .filter(it -> valid.contains(it.rawPath()))
-                        .map(this::write)
+                        .map(it -> SettingsBuffer.of(
+                                Path.of(it.rawPath()),
+                                TextEncoding.decode(it.content()).orThrow()))
                         .toList(),
                 ledger.inForce().people());
-    }
-
-    private Path write(TreeEntry entry) {
-        Path file = temporary.path().resolve(entry.rawPath());
-        try {
-            Files.createDirectories(file.getParent());
-            return Files.write(file, entry.content());
-        } catch (IOException e) {
-            throw new Stalled("cannot write a temporary file; check the free space: " + e.getMessage(), e);
-        }
-    }
-
-    /** A file's path in the repository. */
-    String pathOf(Path file) {
-        return LocalPaths.withSlashes(temporary.path().relativize(file));
     }
 
     /** The folder with the edits so far. */
@@ -64,17 +48,10 @@ final class SettingsCheckout implements AutoCloseable {
     }
 
     private String writeTree() {
-        Path index = temporary.path().resolve("index");
-        GitWork git = new GitWork(ledger.remote().local().folder(), Map.of("GIT_INDEX_FILE", index.toString()));
-        git.run("read-tree", parent);
-        for (Path file : tree.touched()) {
-            git.run(
-                    "update-index",
-                    "--add",
-                    "--cacheinfo",
-                    "100644," + git.value("hash-object", "-w", "--no-filters", file.toString()) + "," + pathOf(file));
-        }
-        return git.value("write-tree");
+        return new TreeWriter(ledger.remote().git())
+                .write(
+                        Optional.of(parent),
+                        tree.touched().stream().collect(Collectors.toMap(SettingsBuffer::file, SettingsBuffer::text)));
     }
 
     /** Commits the edits in the user's name, and signed if their other commits are. */
@@ -96,10 +73,5 @@ final class SettingsCheckout implements AutoCloseable {
             throw UserError.badInput("git cannot commit, so nothing was pushed: " + made.said());
         }
         return made.output().strip();
-    }
-
-    @Override
-    public void close() {
-        temporary.close();
     }
 }

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 
 /** Where a command edits settings, and how they come into force: by pull request, or with the installer's credential. */
-public interface SettingsRoute extends AutoCloseable {
+public interface SettingsRoute {
     /** The settings that edits start from. */
     SettingsSet current();
 
@@ -27,9 +27,21 @@ public interface SettingsRoute extends AutoCloseable {
     /** Whether others are signing an edit with this title already. It then says where. */
     boolean isUnderWay(String title);
 
-    /** Returns true once the edited documents are in force. Otherwise it says what people must do. */
+    /** Stores the edits, and returns true once they are in force. Otherwise it says what people must do. */
     boolean deliver(String title, List<DocumentEditor> editors);
 
-    @Override
-    void close();
+    /**
+     * Returns only if the signer agrees that these subjects lose protection.
+     *
+     * @param digestGiven whether the signer has passed the digest of the list, which a route may take as agreement
+     */
+    void confirmLoss(List<String> subjects, String digest, boolean digestGiven);
+
+    /**
+     * The lines that tell the user how to go on after others have signed.
+     *
+     * @param command repeats the current one
+     * @param nextStep follows once the edit is in force
+     */
+    List<String> howToFinish(String command, String nextStep);
 }

@@ -4,40 +4,13 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.review.text.Sentences;
-import dev.holdpoint.settings.proposal.EditSummary;
-import dev.holdpoint.settings.proposal.FieldDifference;
 import dev.holdpoint.settings.proposal.ProtectionLoss;
 import dev.holdpoint.settings.proposal.SettingsEdit;
 import dev.holdpoint.settings.proposal.SettingsProposal;
 import java.util.List;
 
-/** Shows edits as this machine has computed them, and makes a signer confirm them. */
-public record SigningPrompt(UserTerminal terminal) {
-    void show(SettingsProposal proposal) {
-        for (SettingsEdit edit : proposal.edits()) {
-            section(
-                    edit.document().id()
-                            + (edit.signers().isEmpty() ? "" : ", signed by " + String.join(", ", edit.signers())),
-                    FieldDifference.of(edit.before(), edit.after()));
-        }
-        EditSummary summary = EditSummary.of(proposal);
-        section("Summary", summary.changes());
-        if (!summary.looser().isEmpty()) {
-            section("May allow more than before", summary.looser());
-        }
-        terminal.say("");
-        if (proposal.waits()) {
-            terminal.say(
-                    "This weakens the protection of production data, so it comes into force 24 hours after the merge.");
-        }
-    }
-
-    private void section(String heading, List<String> lines) {
-        terminal.say("");
-        terminal.say(heading + ":");
-        lines.forEach(line -> terminal.say("  " + line));
-    }
-
+/** Makes a signer confirm the edits that were shown. */
+record SigningPrompt(UserTerminal terminal) {
     /** Returns only if the signer agrees. */
     void confirm(SettingsProposal proposal) {
         for (SettingsEdit edit : proposal.edits()) {
@@ -59,7 +32,7 @@ public record SigningPrompt(UserTerminal terminal) {
     }
 
     /** Makes the signer type each address or name that loses protection. */
-    public void type(List<String> subjects) {
+    void type(List<String> subjects) {
         subjects.forEach(subject -> demand("To sign that it loses protection, type " + subject + ": ", subject));
     }
 

@@ -2,16 +2,13 @@ package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.cli.ShellWord;
-import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.edit.DocumentSignatures;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,28 +16,32 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Edits and signs one document of a settings file for a command, as {@code settings edit} does for a person.
+ * Edits and signs one document of a settings file in memory, as {@code settings edit} does for a person.
  *
  * @param index of the document in the file, from 0
  * @param people the roster in force
  */
-public record DocumentEditor(Path file, int index, ApproverRoster people, Optional<Sha256> rosterPin) {
-    public DocumentEditor(Path file, int index, ApproverRoster people) {
-        this(file, index, people, Optional.empty());
+public record DocumentEditor(SettingsBuffer buffer, int index, ApproverRoster people, Optional<Sha256> rosterPin) {
+    public DocumentEditor(SettingsBuffer buffer, int index, ApproverRoster people) {
+        this(buffer, index, people, Optional.empty());
     }
 
     /** An editor whose revisions name this installation. */
     public DocumentEditor boundTo(Sha256 pin) {
-        return new DocumentEditor(file, index, people, Optional.of(pin));
+        return new DocumentEditor(buffer, index, people, Optional.of(pin));
     }
 
-    /** As the file has it now. */
+    public Path file() {
+        return buffer.file();
+    }
+
+    /** A copy, with the edits so far. */
     public HasMetadata object() {
-        return SettingsReader.objects(file).get(index);
+        return buffer.objects().get(index);
     }
 
     public Roster roster() {
-        return SettingsReader.read(file, people);
+        return SettingsReader.read(file(), people);
     }
 
     /** The signatures that the document lacks; empty if it has enough. */
@@ -49,7 +50,7 @@ public record DocumentEditor(Path file, int index, ApproverRoster people, Option
     }
 
     public boolean isSignedBy(UserKey key) {
-        return SettingsSigner.signedBy(new CanonicalSettings().document(object()), key.key());
+        return DocumentSignatures.signedBy(new CanonicalSettings().document(object()), key.key());
     }
 
     /** The named key, or else the one in {@code ~/.ssh}, with which the user may sign settings. */
@@ -66,49 +67,24 @@ public record DocumentEditor(Path file, int index, ApproverRoster people, Option
     }
 
     public void sign(UserKey key) {
-        write(SettingsReader.text(file), key);
+        new SettingsSigner(key.file()).sign(List.of(buffer), at -> at == index, any -> {});
     }
 
-    /** Writes this object's spec, with the user's signature in place of all others. */
+    /** Takes this object's spec, with the user's signature in place of all others. */
     public void revise(HasMetadata next, UserKey key) {
         HasMetadata bound =
                 rosterPin.map(pin -> new CanonicalSettings().boundTo(pin, next)).orElse(next);
-        write(
-                SpecRewrite.of(
-                                SettingsReader.text(file),
-                                index,
-                                object(),
-                                new CanonicalSettings().unsigned(bound, SettingsSet.version(next)))
-                        .orElseThrow(this::notEditable),
-                key);
+        replace(new CanonicalSettings().unsigned(bound, SettingsSet.version(next)));
+        sign(key);
     }
 
-    /** Writes this object's spec and signatures as they are. */
+    /** Takes this object's spec and signatures as they are. */
     void replace(HasMetadata next) {
-        String text =
-                SpecRewrite.of(SettingsReader.text(file), index, object(), next).orElseThrow(this::notEditable);
-        new SettingsSigner(file).write(file, text);
+        buffer.replace(Map.of(index, new CanonicalSettings().document(next)));
     }
 
     public String signCommand() {
-        return "holdpoint settings sign -f " + ShellWord.of(file);
-    }
-
-    private UserError notEditable() {
-        return UserError.badInput(file + " cannot be edited line by line; write its spec as indented lines");
-    }
-
-    /** Signs a copy, so that a wrong passphrase leaves the file as it was. */
-    private void write(String text, UserKey key) {
-        SettingsSigner signer = new SettingsSigner(key.file());
-        try (TemporaryFolder folder = TemporaryFolder.create()) {
-            Path copy =
-                    Files.writeString(folder.path().resolve(file.getFileName().toString()), text);
-            new PartialSigner(signer).sign(copy, List.of(index), any -> {});
-            signer.write(file, SettingsReader.text(copy));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write a copy of " + file + " to sign", e);
-        }
+        return "holdpoint settings sign -f " + ShellWord.of(file());
     }
 
     private EditSigners signers() {

@@ -2,11 +2,10 @@ package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.core.approval.SettingsDocument;
-import dev.holdpoint.core.approval.SignatureCheck;
-import dev.holdpoint.core.approval.SshSignature;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.SettingsFile;
+import dev.holdpoint.settings.edit.DocumentSignatures;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -27,12 +26,12 @@ record SettingsDraft(SettingsDocument document, Optional<SettingsDocument> signe
      */
     static SettingsDraft of(Path file, SettingsDocument document, List<SettingsDocument> before, boolean raise) {
         long written = document.id().version();
-        if (!validSignatures(document).isEmpty()) {
+        if (!DocumentSignatures.valid(document).isEmpty()) {
             return new SettingsDraft(document, Optional.empty(), written);
         }
         SettingsDocument opened = sameObject(before, document).orElse(document);
         Optional<SettingsDocument> signed =
-                validSignatures(opened).isEmpty() ? committed(file, opened) : Optional.of(opened);
+                DocumentSignatures.valid(opened).isEmpty() ? committed(file, opened) : Optional.of(opened);
         // A draft that nobody has signed was never in force, so it needs no new version.
         Optional<SettingsDocument> replaced = signed.or(
                         () -> Optional.of(opened).filter(it -> !it.signatures().isEmpty()))
@@ -48,16 +47,15 @@ record SettingsDraft(SettingsDocument document, Optional<SettingsDocument> signe
         return version != document.id().version() || staleSignatures() > 0;
     }
 
-    int staleSignatures() {
-        return document.signatures().size() - validSignatures(document).size();
+    /** The document with its version, and without stale signatures. */
+    SettingsDocument revised() {
+        CanonicalSettings texts = new CanonicalSettings();
+        SettingsDocument next = texts.document(texts.unsigned(texts.object(document), version));
+        return new SettingsDocument(next.id(), next.canonical(), DocumentSignatures.valid(document));
     }
 
-    static List<String> validSignatures(SettingsDocument document) {
-        return document.signatures().stream()
-                .map(armored -> armored.endsWith("\n") ? armored : armored + "\n")
-                .filter(armored -> SshSignature.check(armored, document.canonical(), SettingsDocument.NAMESPACE)
-                        instanceof SignatureCheck.Good)
-                .toList();
+    int staleSignatures() {
+        return document.signatures().size() - DocumentSignatures.valid(document).size();
     }
 
     private static Optional<SettingsDocument> sameObject(List<SettingsDocument> documents, SettingsDocument like) {
@@ -84,7 +82,7 @@ record SettingsDraft(SettingsDocument document, Optional<SettingsDocument> signe
                                             .output()),
                                     edited)
                                     .stream())
-                    .filter(old -> !validSignatures(old).isEmpty())
+                    .filter(old -> !DocumentSignatures.valid(old).isEmpty())
                     .filter(old -> edited.signatures().isEmpty()
                             || !Collections.disjoint(old.signatures(), edited.signatures()))
                     .findFirst();

@@ -10,10 +10,7 @@ import dev.holdpoint.cli.host.ProgramCall;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SshPublicKey;
-import dev.holdpoint.settings.CanonicalSettings;
-import dev.holdpoint.settings.SettingsRevision;
-import dev.holdpoint.settings.SignatureInsertion;
-import io.fabric8.kubernetes.api.model.HasMetadata;
+import dev.holdpoint.settings.edit.DocumentSignatures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,25 +69,29 @@ public final class SettingsEditCommand extends CliCommand {
             }
         }
         List<SettingsDocument> before = SettingsDraft.documents(opened);
-        List<SettingsDraft> drafts = documents().stream()
+        SettingsBuffer buffer = read();
+        List<SettingsDraft> drafts = buffer.documents().stream()
                 .map(document -> SettingsDraft.of(file, document, before, !keepVersion))
                 .toList();
         List<Integer> edited = edited(drafts, before);
         Optional<EditSigners> signers = EditSigners.find(Optional.ofNullable(roster), file, drafts);
         Optional<Path> ownKey = ownKey(signers);
-        // Without a key it only writes the file.
-        SettingsSigner signer = new SettingsSigner(ownKey.orElse(file));
-        revise(drafts, edited, signer);
-        if (edited.isEmpty()) {
-            terminal.say("No document changed, so nothing was signed.");
-        } else if (ownKey.isPresent()) {
-            new PartialSigner(signer)
-                    .sign(file, edited, used -> demandSigner(signers, used))
-                    .forEach(terminal::say);
-        } else {
-            terminal.say("You have not signed: no key in ~/.ssh is known to be a settings signer's.");
+        edited.stream().filter(i -> drafts.get(i).needsRevision()).forEach(i -> revise(buffer, i, drafts.get(i)));
+        try {
+            if (edited.isEmpty()) {
+                terminal.say("No document changed, so nothing was signed.");
+            } else if (ownKey.isPresent()) {
+                new SettingsSigner(ownKey.get())
+                        .sign(List.of(buffer), edited::contains, used -> demandSigner(signers, used))
+                        .forEach(it -> terminal.say(it.text()));
+            } else {
+                terminal.say("You have not signed: no key in ~/.ssh is known to be a settings signer's.");
+            }
+        } finally {
+            // Also after a wrong key or passphrase, so that `settings sign` finds the raised versions.
+            SettingsBuffer.save(List.of(buffer));
         }
-        report(signers);
+        report(buffer, signers);
         return Exit.DONE;
     }
 
@@ -109,7 +110,7 @@ public final class SettingsEditCommand extends CliCommand {
                     : before.stream().noneMatch(old -> old.fingerprint().equals(document.fingerprint()));
             if (noEdit || changed) {
                 edited.add(i);
-            } else if (SettingsDraft.validSignatures(document).isEmpty()) {
+            } else if (DocumentSignatures.valid(document).isEmpty()) {
                 terminal.say(
                         document.id()
                                 + " has no valid signature and was left as it is. To sign it, read it and run this command with --no-edit.");
@@ -139,11 +140,11 @@ public final class SettingsEditCommand extends CliCommand {
         }
     }
 
-    private List<SettingsDocument> documents() {
+    private SettingsBuffer read() {
         try {
-            List<HasMetadata> objects = SettingsReader.objects(file);
-            SettingsReader.roster(file, objects).ifPresent(object -> SettingsReader.read(file, object));
-            return objects.stream().map(new CanonicalSettings()::document).toList();
+            SettingsBuffer buffer = SettingsBuffer.read(file);
+            SettingsReader.roster(file, buffer.objects()).ifPresent(object -> SettingsReader.read(file, object));
+            return buffer;
         } catch (UserError e) {
             throw UserError.badInput(
                     e.getMessage() + "\nThe file has your edits and is not signed. Correct it with this command.");
@@ -164,32 +165,14 @@ public final class SettingsEditCommand extends CliCommand {
                 });
     }
 
-    private void revise(List<SettingsDraft> drafts, List<Integer> edited, SettingsSigner writer) {
-        String text = SettingsReader.text(file);
-        List<String> lines = new ArrayList<>();
-        for (int i = 0; i < drafts.size(); i++) {
-            SettingsDraft draft = drafts.get(i);
-            if (!edited.contains(i) || !draft.needsRevision()) {
-                continue;
-            }
-            int index = i;
-            Optional<String> revised = SettingsRevision.revise(text, index, draft.version());
-            for (String valid : SettingsDraft.validSignatures(draft.document())) {
-                revised = revised.flatMap(it -> SignatureInsertion.insert(it, index, valid));
-            }
-            SettingsDocument.Id id = draft.document().id();
-            text = revised.orElseThrow(() -> UserError.badInput(file + ": the layout of " + id
-                    + " cannot be edited line by line; write its spec as indented lines"));
-            lines.add(id.kind() + " " + id.name() + " is now version " + draft.version()
-                    + (draft.staleSignatures() == 0 ? "" : "; old signatures removed: " + draft.staleSignatures()));
-        }
-        if (!lines.isEmpty()) {
-            writer.write(file, text);
-            lines.forEach(terminal::say);
-        }
+    private void revise(SettingsBuffer buffer, int index, SettingsDraft draft) {
+        buffer.replace(Map.of(index, draft.revised()));
+        SettingsDocument.Id id = draft.document().id();
+        terminal.say(id.kind() + " " + id.name() + " is now version " + draft.version()
+                + (draft.staleSignatures() == 0 ? "" : "; old signatures removed: " + draft.staleSignatures()));
     }
 
-    private void report(Optional<EditSigners> signers) {
+    private void report(SettingsBuffer buffer, Optional<EditSigners> signers) {
         if (signers.isEmpty()) {
             terminal.say("The roster in force was not found. To see who must still sign, name its file with --roster.");
             return;
@@ -202,7 +185,7 @@ public final class SettingsEditCommand extends CliCommand {
                     "The roster's own signatures count under its previous version. To check them, give that with --roster.");
             return;
         }
-        List<String> missing = documents().stream()
+        List<String> missing = buffer.documents().stream()
                 .flatMap(document ->
                         signers.get().missing(document).stream().map(why -> "  " + document.id() + ": " + why))
                 .toList();

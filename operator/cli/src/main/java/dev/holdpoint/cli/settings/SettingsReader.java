@@ -30,8 +30,12 @@ public final class SettingsReader {
     }
 
     public static List<HasMetadata> objects(Path file) {
+        return objects(file, text(file));
+    }
+
+    static List<HasMetadata> objects(Path file, String text) {
         try {
-            List<HasMetadata> objects = SettingsFile.read(file.toString(), text(file));
+            List<HasMetadata> objects = SettingsFile.read(file.toString(), text);
             if (objects.isEmpty()) {
                 throw UserError.badInput(file + " has no document in it");
             }

@@ -6,11 +6,11 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.Roster;
-import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.CanonicalSettings;
-import dev.holdpoint.settings.proposal.FieldDifference;
+import dev.holdpoint.settings.edit.DocumentSignatures;
+import dev.holdpoint.settings.proposal.SignerText;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ public final class SettingsSignCommand extends CliCommand {
 
     @Override
     protected int run() {
-        List<Path> files = SettingsFolder.files(file);
+        List<SettingsBuffer> files = SettingsBuffer.readAll(file);
         Optional<ApproverRoster> roster = SettingsReader.roster(file, objects(files));
         Optional<Roster> named = roster.filter(any -> person != null).map(object -> SettingsReader.read(file, object));
         Optional<Roster> ofFolder =
@@ -71,12 +71,12 @@ public final class SettingsSignCommand extends CliCommand {
         Path own = key == null ? ownKey(files) : key;
         show(objects(files), own);
         new SettingsSigner(own, program)
-                .sign(files, signer -> {
+                .signAndSave(files, signer -> {
                     named.ifPresent(it -> demandTheirs(it, signer));
                     // A later roster is signed under the previous one, which may have other keys.
                     ofFolder.filter(it -> it.version() == 1).ifPresent(it -> demandListed(it, signer));
                 })
-                .forEach(terminal::say);
+                .forEach(it -> terminal.say(it.text()));
         ofFolder.map(it -> MissingSignatures.of(objects(files), it)).ifPresent(missing -> {
             terminal.say(missing.isEmpty() ? "No signature is missing under this roster." : "Still missing:");
             missing.forEach(line -> terminal.say("  " + line));
@@ -87,26 +87,23 @@ public final class SettingsSignCommand extends CliCommand {
     /** On standard error, where a passphrase is asked for next. */
     private void show(List<HasMetadata> objects, Path own) {
         Optional<UserKey> known = UserKey.read(own).ok();
-        for (HasMetadata object : objects) {
-            SettingsDocument document = new CanonicalSettings().document(object);
-            if (known.filter(it -> SettingsSigner.signedBy(document, it.key())).isEmpty()) {
-                terminal.note(Sentences.visible("To sign: " + document.id()));
-                FieldDifference.of(Optional.empty(), object)
-                        .forEach(line -> terminal.note(Sentences.visible(" " + line.substring(1))));
-            }
-        }
+        List<HasMetadata> unsigned = objects.stream()
+                .filter(object -> known.filter(
+                                it -> DocumentSignatures.signedBy(new CanonicalSettings().document(object), it.key()))
+                        .isEmpty())
+                .toList();
+        SignerText.ofDocuments(unsigned).forEach(line -> terminal.note(Sentences.visible(line)));
     }
 
-    private Path ownKey(List<Path> files) {
-        Path anchor = files.stream()
-                .filter(one ->
-                        SettingsReader.roster(one, SettingsReader.objects(one)).isPresent())
+    private Path ownKey(List<SettingsBuffer> files) {
+        SettingsBuffer anchor = files.stream()
+                .filter(one -> SettingsReader.roster(one.file(), one.objects()).isPresent())
                 .findFirst()
                 .orElse(files.getFirst());
-        List<SettingsDraft> drafts = SettingsDraft.documents(SettingsReader.text(anchor)).stream()
-                .map(document -> SettingsDraft.of(anchor, document, List.of(), false))
+        List<SettingsDraft> drafts = anchor.documents().stream()
+                .map(document -> SettingsDraft.of(anchor.file(), document, List.of(), false))
                 .toList();
-        return EditSigners.find(Optional.empty(), anchor, drafts)
+        return EditSigners.find(Optional.empty(), anchor.file(), drafts)
                 .orElseThrow(() -> UserError.badInput(
                         "there is no roster in or beside " + file + " in which to find your key; name it with --key"))
                 .ownKey(environment)
@@ -115,10 +112,8 @@ public final class SettingsSignCommand extends CliCommand {
                         UserError.badInput("no key in ~/.ssh belongs to a settings signer; name yours with --key"));
     }
 
-    private static List<HasMetadata> objects(List<Path> files) {
-        return files.stream()
-                .flatMap(one -> SettingsReader.objects(one).stream())
-                .toList();
+    private static List<HasMetadata> objects(List<SettingsBuffer> files) {
+        return files.stream().flatMap(one -> one.objects().stream()).toList();
     }
 
     private void demandTheirs(Roster roster, SshPublicKey signer) {

@@ -4,38 +4,35 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
-import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.adopt.SettingsYaml;
+import dev.holdpoint.settings.edit.SettingsYaml;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
-/** Writes documents into a settings folder, in the layout that {@code init} uses. */
+/** A settings folder in memory. It adds documents in the layout that {@code init} uses. */
 public final class SettingsTree {
     private final Path folder;
     private final ApproverRoster people;
     private final Map<String, DocumentEditor> editors = new HashMap<>();
-    private final Set<Path> touched = new TreeSet<>();
+    private final Set<SettingsBuffer> touched = new LinkedHashSet<>();
 
     /** Takes the folder's valid files, and the roster in force. */
-    public SettingsTree(Path folder, Collection<Path> files, ApproverRoster people) {
+    public SettingsTree(Path folder, Collection<SettingsBuffer> files, ApproverRoster people) {
         this.folder = folder;
         this.people = people;
         files.forEach(this::index);
     }
 
-    private void index(Path file) {
-        List<HasMetadata> objects = SettingsReader.objects(file);
+    private void index(SettingsBuffer file) {
+        List<HasMetadata> objects = file.objects();
         for (int i = 0; i < objects.size(); i++) {
             editors.put(SettingsSet.key(objects.get(i)), new DocumentEditor(file, i, people));
         }
@@ -47,26 +44,22 @@ public final class SettingsTree {
 
     /** Makes the folder have exactly this spec and these signatures. */
     public DocumentEditor put(HasMetadata object) {
-        find(object)
-                .ifPresentOrElse(
-                        editor -> editor.replace(object),
-                        () -> add(
-                                usualPath(object),
-                                SettingsYaml.document(
-                                        List.of(),
-                                        object.getKind(),
-                                        object.getMetadata().getName(),
-                                        ((CustomResource<?, ?>) object).getSpec())));
-        DocumentEditor editor = find(object).orElseThrow();
-        if (!SettingsSet.same(editor.object(), object)) {
-            throw UserError.badInput(
-                    "nothing was signed: two files in " + folder + " have one name on this disk; rename one");
+        if (find(object).isEmpty()) {
+            add(
+                    usualPath(object),
+                    SettingsYaml.document(
+                            List.of(),
+                            object.getKind(),
+                            object.getMetadata().getName(),
+                            ((CustomResource<?, ?>) object).getSpec()));
         }
-        touched.add(editor.file());
+        DocumentEditor editor = find(object).orElseThrow();
+        editor.replace(object);
+        touched.add(editor.buffer());
         return editor;
     }
 
-    /** Writes those of these documents that the folder lacks or has in an older version, and returns them. */
+    /** Adds those of these documents that the folder lacks or has in an older version, and returns them. */
     public List<HasMetadata> catchUp(List<HasMetadata> inForce) {
         List<HasMetadata> newer = inForce.stream()
                 .filter(it -> find(it).filter(own -> SettingsSet.version(own.object()) >= SettingsSet.version(it))
@@ -79,21 +72,18 @@ public final class SettingsTree {
     /** Adds new documents at a path below the folder, after any valid ones that are there. */
     public void add(String path, String text) {
         Path file = folder.resolve(path);
-        String before = editors.values().stream().anyMatch(it -> it.file().equals(file))
-                ? SettingsReader.text(file).stripTrailing() + "\n---\n"
-                : "";
-        try {
-            Files.createDirectories(file.getParent());
-            Files.writeString(file, before + text);
-        } catch (IOException e) {
-            throw UserError.badInput("cannot write " + file + "; check that you can write there");
-        }
-        touched.add(file);
-        index(file);
+        Optional<SettingsBuffer> known = editors.values().stream()
+                .map(DocumentEditor::buffer)
+                .filter(it -> it.file().equals(file))
+                .findFirst();
+        known.ifPresent(it -> it.append(text));
+        SettingsBuffer buffer = known.orElseGet(() -> SettingsBuffer.of(file, text));
+        touched.add(buffer);
+        index(buffer);
     }
 
-    /** The files that were written. */
-    public Set<Path> touched() {
+    /** The files to save or commit. */
+    public Set<SettingsBuffer> touched() {
         return touched;
     }
 

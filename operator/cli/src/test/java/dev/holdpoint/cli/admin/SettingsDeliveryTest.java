@@ -13,6 +13,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PersonKey;
 import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.TestUser;
 import dev.holdpoint.cli.doctor.SettingsFindings;
 import dev.holdpoint.cli.init.RosterAddCommand;
@@ -281,5 +282,19 @@ class SettingsDeliveryTest {
         assertThat(branch).as(drafted.output()).isNotEmpty();
         assertThat(world.git.atServer("show", branch)).containsPattern("holdpoint-agents:ada-agent\\W+owners\\W+ada");
         assertThat(addAgent("ada", "--agent-name=My Agent").output()).contains("lower-case letters");
+    }
+
+    @Test
+    void a_signed_pull_request_that_a_person_must_merge_is_not_waited_for() throws IOException {
+        Files.writeString(
+                Files.createDirectories(world.clone.resolve(SettingsInGit.FOLDER))
+                        .resolve("policy.yaml"),
+                git.signed(shop.policy(2), "ada", "ben"));
+        world.commit("ada", "Edit the policy in a fork");
+        Processes.must(world.clone, "git", "push", "-q", "origin", "HEAD:refs/pull/7/head");
+        Cli approved = Cli.run(
+                new SettingsApproveCommand(new TestUser(folder).at(world.now, "")), "7", "--repo=" + world.clone);
+        assertThat(approved.output()).contains("a person must merge it").doesNotContain("Waiting");
+        assertThat(approved.exit()).isEqualTo(Exit.HUMANS);
     }
 }

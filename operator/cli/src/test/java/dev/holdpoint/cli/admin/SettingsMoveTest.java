@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.TestUser;
-import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.settings.SettingsSignCommand;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.settings.edit.SettingsYaml;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Files;

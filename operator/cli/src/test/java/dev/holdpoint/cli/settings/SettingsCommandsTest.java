@@ -190,4 +190,22 @@ class SettingsCommandsTest {
 
         assertThatThrownBy(sign::call).isInstanceOf(Stalled.class).hasMessageContaining("install OpenSSH");
     }
+
+    @Test
+    void a_signer_reads_a_summary_first_and_nothing_that_they_signed_before() {
+        assertThat(sign("ada").output())
+                .containsSubsequence(
+                        "To sign: ApproverRoster", "To sign: ChangePolicy", "people[ada]", "roundHours: 24");
+        assertThat(sign("ada").output()).doesNotContain("To sign", "roundHours");
+    }
+
+    @Test
+    void an_edit_during_signing_is_neither_signed_nor_overwritten() throws IOException {
+        List<SettingsBuffer> shown = SettingsBuffer.readAll(file);
+        String other = Files.readString(file).replace("roundHours: 24", "roundHours: 25");
+        Files.writeString(file, other);
+        assertThatThrownBy(() -> new SettingsSigner(shop.keyFile("ada")).signAndSave(shown, any -> {}))
+                .hasMessageContaining("edited meanwhile");
+        assertThat(file).hasContent(other);
+    }
 }

@@ -6,6 +6,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.settings.edit.DocumentSignatures;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -97,7 +98,7 @@ class SettingsEditCommandTest {
     private static void has(SettingsDocument document, long version, int signatures) {
         assertThat(document.id().version()).isEqualTo(version);
         assertThat(document.signatures()).hasSize(signatures);
-        assertThat(SettingsDraft.validSignatures(document)).hasSize(signatures);
+        assertThat(DocumentSignatures.valid(document)).hasSize(signatures);
     }
 
     private void commit() {
@@ -247,13 +248,13 @@ class SettingsEditCommandTest {
     }
 
     @Test
-    void a_spec_on_one_line_is_refused_and_left_as_it_is() throws IOException {
+    void a_spec_on_one_line_is_raised_and_signed() throws IOException {
         String text = POLICY.substring(0, POLICY.indexOf("spec:"))
                 + "spec: {version: 9, signatures: [old], roundHours: 24}\n";
         Files.writeString(policy, text);
 
-        assertThat(edited(policy).output()).contains("write its spec as indented lines");
-        assertThat(policy).hasContent(text);
+        assertThat(edited(policy).exit()).isZero();
+        has(documents(policy).getFirst(), 10, 1);
     }
 
     @Test
@@ -278,5 +279,13 @@ class SettingsEditCommandTest {
         assertThat(edit.output()).contains("InfrastructureStack shop-prod version 1 has no valid signature");
         assertThat(Files.readString(policy)).startsWith(planted);
         has(documents(policy).getLast(), 10, 1);
+    }
+
+    @Test
+    void a_wrong_key_leaves_the_raised_version_for_another() throws IOException {
+        assertThat(edit(policy, LONGER, "--key", shop.keyFile("mallory").toString())
+                        .exit())
+                .isEqualTo(Exit.BAD_INPUT);
+        has(documents(policy).getFirst(), 10, 0);
     }
 }
