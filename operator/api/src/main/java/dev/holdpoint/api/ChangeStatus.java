@@ -57,6 +57,9 @@ public final class ChangeStatus {
     @JsonPropertyDescription("What the change is waiting for, or how it ended.")
     public String message;
 
+    @JsonPropertyDescription("The reason for the message, for programs. Absent once nobody has to act.")
+    public WaitStatus waiting;
+
     @JsonPropertyDescription("Set while a run cannot start or end. The message has the cause.")
     public ObstacleName obstacle;
 

@@ -19,6 +19,11 @@ public class SettingsStatus {
     @JsonPropertyDescription("Whether these settings are in force, or what is missing.")
     public String message;
 
+    @Size(max = 64)
+    @JsonPropertyDescription(
+            "Why these settings are not ready: NoStateYet, StateLost, LedgerStopped, Unreadable, NotSigned, Blocked or Invalid.")
+    public String reason;
+
     @Size(max = 16)
     @JsonPropertyDescription("Conditions that follow kstatus. Ready means that the settings are in force.")
     public List<Condition> conditions;

@@ -274,7 +274,7 @@ class HeldElsewhereTest {
         assertThat(status.message.contains("An approver of " + stack)).isEqualTo(phase != Phase.Approved);
         if (phase != Phase.Approved) {
             assertThat(status.message)
-                    .startsWith(ApproverCommand.OTHER_STACK)
+                    .startsWith("waiting for an approver of another stack: ")
                     .contains("--from-stack " + Shop.STACK + " --effect Destroy`");
             assertThat(ApproverCommand.of(shop.change())).isPresent();
         }

@@ -27,7 +27,7 @@ final class AttestFacts {
     Basis basis = Basis.STANDS;
     int unrecorded;
     BallotView ballot = new BallotView.Pending(0, 1);
-    Optional<String> heldBack = Optional.empty();
+    Optional<Hold> heldBack = Optional.empty();
     Optional<Long> order = Optional.empty();
     boolean granted;
     boolean withdrawn;

@@ -13,6 +13,7 @@ import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.reconcile.Changes;
@@ -94,14 +95,15 @@ final class AttestRole implements Role {
             outcome.trouble().filter(trouble -> !outcome.isAlarm()).ifPresent(why -> cannotGoOn(change, why));
             return false;
         }
-        String message = outcome.trouble().orElse(decision.because())
+        Hold hold = outcome.after(decision);
+        String message = hold.because()
                 + shortfall(seen)
                 + VoteReport.notKept(seen)
                 + VoteReport.earlierRejections(seen)
                 + evaluation(seen);
-        Actor next = outcome.next(decision.next());
+        Actor next = hold.next();
         AtomicBoolean moved = new AtomicBoolean();
-        reporter.report(change, next, message, status -> {
+        reporter.report(change, new Hold(message, next, hold.cause()), status -> {
             votes(status, seen);
             List<Object> before = place(status);
             line.write(status, seen, decision.step(), outcome, next);
@@ -251,7 +253,7 @@ final class AttestRole implements Role {
     public void trouble(InfrastructureChange change, String why, boolean administrator) {
         FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
         if (StatusOwner.ofTrouble(stage) == StatusOwner.ATTESTOR) {
-            reporter.report(change, administrator ? Actor.PLATFORM : Actor.HOLDPOINT, why, status -> {});
+            reporter.trouble(change, why, administrator);
         } else if (administrator) {
             cannotGoOn(change, why);
         }

@@ -5,6 +5,9 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitCause;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Forge.UnmetRule;
 import dev.holdpoint.ports.Forge.UnmetRule.Kind;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Says who must act on a pull request's unmet rules. Nobody has to while a check may still start or the operator may still update
@@ -49,14 +53,18 @@ record BranchWait(Optional<String> head, List<UnmetRule> unmet) {
                 wait.filter(it -> !now.isBefore(Instant.parse(it.since).plus(it.update ? FOR_UPDATE : FOR_CHECK)));
         Actor actor =
                 overdue.map(it -> it.update ? Actor.APPROVERS : Actor.PLATFORM).orElseGet(this::actor);
-        String remedy = overdue.map(
-                        it -> it.update
-                                ? "; Holdpoint has not been able to update the branch, so " + howToUpdate(repository)
-                                : "; after " + FOR_CHECK.toMinutes()
-                                        + " minutes it is unlikely to start, so make it run for every pull request, or stop requiring it if its pipeline is retired")
-                .orElse("");
+        Optional<String> remedy = overdue.map(
+                it -> it.update
+                        ? "Holdpoint has not been able to update the branch, so " + howToUpdate(repository)
+                        : "after " + FOR_CHECK.toMinutes()
+                                + " minutes it is unlikely to start, so make it run for every pull request, or stop requiring it if its pipeline is retired");
+        WaitCause cause = WaitReason.BRANCH_RULES
+                .cause()
+                .lacking(Stream.concat(unmet.stream().map(UnmetRule::text), remedy.stream())
+                        .toList());
         return Optional.of(Outcome.awaits(
-                        actor, HELD + causes() + remedy, now.plus(actor == Actor.HOLDPOINT ? WHILE_RUNNING : OTHERWISE))
+                        new Hold(HELD + causes() + remedy.map(it -> "; " + it).orElse(""), actor, cause),
+                        now.plus(actor == Actor.HOLDPOINT ? WHILE_RUNNING : OTHERWISE))
                 .with(status -> status.branchWait = wait.orElse(null)));
     }
 

@@ -15,6 +15,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.state.StateRestores;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
@@ -41,7 +42,7 @@ final class EndEntries {
                                 new PlanApproved.Place(context.stack(), order), Sha256.parse(status.plan.digest))),
                 seen.order().flatMap(order -> move(context, order, outcome)),
                 seen.mergedSeen() ? merge(context, seen.round()) : Optional.empty(),
-                outcome.map(o -> o.message).orElse(status.message == null ? "" : status.message),
+                outcome.map(o -> o.message).orElse(ChangeProgress.of(status).message()),
                 StateRestores.of(context.change())
                         .filter(restore -> end == ChangeEnded.End.APPLIED)
                         .map(RestoreSource::label),

@@ -8,6 +8,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.AttestFlow;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.FlowPhase;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
@@ -125,7 +126,7 @@ final class LedgerSteps {
                 .or(() -> holds.stream()
                         .flatMap(hold -> hold.check(seen).stream())
                         .findFirst())
-                .or(() -> unrecordedSettings(context).map(Outcome::stalled));
+                .or(() -> unrecordedSettings(context).map(why -> Outcome.stalled(WaitReason.ORDER, why)));
     }
 
     /** An order gets its number only when the calendar is open, so that others do not queue behind it. */
@@ -134,8 +135,8 @@ final class LedgerSteps {
                 .map(closed -> {
                     String why = "approved, and not applied yet: " + Calendars.words(closed);
                     return closed.opens()
-                            .map(opens -> Outcome.waits(why, opens))
-                            .orElseGet(() -> Outcome.stalled(why));
+                            .map(opens -> Outcome.waits(WaitReason.WINDOW, why, opens))
+                            .orElseGet(() -> Outcome.stalled(WaitReason.WINDOW, why));
                 });
     }
 

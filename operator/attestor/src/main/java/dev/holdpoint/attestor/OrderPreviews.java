@@ -5,6 +5,7 @@ import dev.holdpoint.core.flow.AttestFlow;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Outcome;
@@ -65,6 +66,10 @@ record OrderPreviews(Ports ports, AttestorDependencies parts) {
         }
         return decision.step() instanceof AttestStep.Alarm alarm
                 ? Outcome.alarm(alarm.what())
-                : Outcome.awaits(decision.next(), "approved; after a restart, " + decision.because(), now.plus(POLL));
+                : Outcome.awaits(
+                        WaitReason.ORDER,
+                        decision.next(),
+                        "approved; after a restart, " + decision.because(),
+                        now.plus(POLL));
     }
 }

@@ -2,7 +2,9 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.ports.ChangeOperation;
@@ -11,7 +13,6 @@ import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.state.HeldElsewhere;
 import dev.holdpoint.review.derive.Preview;
-import dev.holdpoint.review.text.ApproverCommand;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -93,10 +94,15 @@ final class OtherStacksHold implements ApplyHold {
         }
         List<Objection> certain = elsewhere.of(context, reach, stack -> true);
         return Optional.of(Outcome.awaits(
-                certain.isEmpty() ? Actor.APPROVERS : Actor.REQUESTER,
                 certain.isEmpty()
-                        ? ApproverCommand.OTHER_STACK + found.getFirst()
-                        : "approved, and held back: " + certain.getFirst(),
+                        ? new Hold(
+                                "waiting for an approver of another stack: " + found.getFirst(),
+                                Actor.APPROVERS,
+                                WaitReason.OTHER_APPROVER)
+                        : new Hold(
+                                "approved, and held back: " + certain.getFirst(),
+                                Actor.REQUESTER,
+                                WaitReason.OTHER_STACK),
                 clock.instant().plus(RECHECK)));
     }
 }

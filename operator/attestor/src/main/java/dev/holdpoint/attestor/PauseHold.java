@@ -1,6 +1,5 @@
 package dev.holdpoint.attestor;
 
-import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -13,6 +12,6 @@ record PauseHold(Clock clock) implements ApplyHold {
     public Optional<Outcome> check(AttestorObservation seen) {
         return seen.context()
                 .flatMap(ChangeContext::pause)
-                .map(why -> Outcome.awaits(Actor.PLATFORM, why, clock.instant().plus(RequeueIntervals.IDLE)));
+                .map(pause -> Outcome.awaits(pause, clock.instant().plus(RequeueIntervals.IDLE)));
     }
 }

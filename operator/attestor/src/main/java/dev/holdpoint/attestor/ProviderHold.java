@@ -6,6 +6,8 @@ import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.PlanAllowance;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.ProviderPermission;
 import dev.holdpoint.core.text.CommandText;
@@ -46,11 +48,14 @@ record ProviderHold(Forges forges, Clock clock) implements ApplyHold {
         }
         String name = seen.change().getMetadata().getNamespace() + "/"
                 + seen.change().getMetadata().getName();
+        String command = CommandText.allow(name, seen.standing().orElseThrow().changeCommit());
         return Optional.of(Outcome.awaits(
-                Actor.APPROVERS,
-                "the attestor finds no valid permission for the provider " + String.join(", ", sources)
-                        + ". Its tag or comment may have been deleted or edited. To allow it, run `"
-                        + CommandText.allow(name, seen.standing().orElseThrow().changeCommit()) + "`",
+                new Hold(
+                        "the attestor finds no valid permission for the provider " + String.join(", ", sources)
+                                + ". Its tag or comment may have been deleted or edited. To allow it, run `" + command
+                                + "`",
+                        Actor.APPROVERS,
+                        WaitReason.PERMISSION.cause().endedBy(command)),
                 clock.instant().plus(RECHECK)));
     }
 

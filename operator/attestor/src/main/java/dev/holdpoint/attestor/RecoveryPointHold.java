@@ -7,6 +7,7 @@ import dev.holdpoint.api.RecoveryPointsSpec;
 import dev.holdpoint.core.apply.RecoveryChoice;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.PreviewCheck;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.RecoveryEvidence;
 import dev.holdpoint.core.verdict.dataloss.DataResource;
@@ -90,7 +91,8 @@ record RecoveryPointHold(RecoveryPointLookups lookups, Clock clock, Consumer<Inf
             return Optional.empty();
         }
         if (spec(seen).isEmpty()) {
-            return Optional.of(Outcome.stalled(NOT_RELEASED + ": the stack no longer has spec.recoveryPoints"));
+            return Optional.of(Outcome.stalled(
+                    WaitReason.RECOVERY_POINT, NOT_RELEASED + ": the stack no longer has spec.recoveryPoints"));
         }
         List<DataResource> resources = new ArrayList<>();
         for (RecoveryEvidence one : recorded) {
@@ -118,6 +120,7 @@ record RecoveryPointHold(RecoveryPointLookups lookups, Clock clock, Consumer<Inf
 
     private static Optional<Outcome> refusal(String why) {
         return Optional.of(Outcome.stalled(
+                WaitReason.RECOVERY_POINT,
                 NOT_RELEASED + ": " + why + "; the change will fail with nothing applied, so open a new one"));
     }
 
@@ -134,8 +137,8 @@ record RecoveryPointHold(RecoveryPointLookups lookups, Clock clock, Consumer<Inf
         String why = what + ": "
                 + first.map(it -> it.resource().address() + ": " + it.message()).orElse("looking up recovery points");
         return first.filter(RecoveryResult::needsPerson).isPresent()
-                ? Outcome.stalled(why)
-                : Outcome.waits(why, clock.instant().plus(POLL));
+                ? Outcome.stalled(WaitReason.RECOVERY_POINT, why)
+                : Outcome.waits(WaitReason.RECOVERY_POINT, why, clock.instant().plus(POLL));
     }
 
     @Override

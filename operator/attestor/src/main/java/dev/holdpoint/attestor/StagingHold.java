@@ -5,6 +5,7 @@ import dev.holdpoint.api.StagingState;
 import dev.holdpoint.core.approval.StagingSkip;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.StagingGate;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.StackApply;
 import dev.holdpoint.core.ledger.StagingRecord;
@@ -56,18 +57,20 @@ record StagingHold(Changes changes, Clock clock) implements ApplyHold {
         String why = HELD + new StagingReport(seen, check).message();
         Instant now = clock.instant();
         if (check.gate().isEmpty()) {
-            return Optional.of(Outcome.awaits(Actor.PLATFORM, why, now.plus(RECHECK)));
+            return Optional.of(Outcome.awaits(WaitReason.STAGING, Actor.PLATFORM, why, now.plus(RECHECK)));
         }
         return switch (check.gate().get()) {
             case StagingGate.NotNeeded none -> Optional.empty();
             case StagingGate.Passed passed -> Optional.empty();
             case StagingGate.Soaking soaking ->
-                Optional.of(Outcome.waits(why, soaking.until().orElse(now)));
+                Optional.of(
+                        Outcome.waits(WaitReason.STAGING, why, soaking.until().orElse(now)));
             case StagingGate.Waiting(var last, var missing) ->
                 Optional.of(
                         missing.isEmpty() && last.orElseThrow().result() == StackApply.Result.RUNNING
-                                ? Outcome.waits(why, now)
+                                ? Outcome.waits(WaitReason.STAGING, why, now)
                                 : Outcome.awaits(
+                                        WaitReason.STAGING,
                                         Actor.REQUESTER,
                                         why
                                                 + ". Apply the same inputs there, or have two people run holdpoint skip-staging",

@@ -3,6 +3,7 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.attestor.copies.StateCopier;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -24,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  * the copy is still the right one if the order waits.
  */
 final class StateCopyHold implements ApplyHold {
-    /** A check has the ledger's turn, so it waits no longer than this for the store. */
+    /** A check delays the ledger's next push, so it waits no longer than this for the store. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private static final Duration ANSWER_COUNTS = Duration.ofSeconds(30);
@@ -124,12 +125,12 @@ final class StateCopyHold implements ApplyHold {
             return waits(failure.getMessage());
         }
         if (failure instanceof Stalled) {
-            return Outcome.stalled(WAITS + failure.getMessage());
+            return Outcome.stalled(WaitReason.STATE_COPY, WAITS + failure.getMessage());
         }
         throw failure;
     }
 
     private Outcome waits(String why) {
-        return Outcome.waits(WAITS + why, clock.instant());
+        return Outcome.waits(WaitReason.STATE_COPY, WAITS + why, clock.instant());
     }
 }

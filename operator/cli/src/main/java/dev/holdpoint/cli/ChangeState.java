@@ -4,8 +4,11 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.review.text.ApproverCommand;
+import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.Sentences;
 import java.util.HashSet;
 import java.util.List;
@@ -14,14 +17,10 @@ import java.util.Set;
 
 /** Reads a change's status for the commands that follow it. */
 public final class ChangeState {
-    private static final String BRANCH_RULES = "approved, and waiting for the branch rules";
-
     private ChangeState() {}
 
     public static Phase phase(InfrastructureChange change) {
-        return change.getStatus() == null || change.getStatus().phase == null
-                ? Phase.Pending
-                : change.getStatus().phase;
+        return ChangeProgress.of(change).phase();
     }
 
     /** Whether the change can still be applied as it is, or has been. On a stack that observes, that is up to the team. */
@@ -54,7 +53,9 @@ public final class ChangeState {
     public static boolean isDrafted(InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
         return phase(change) == Phase.Drafted
-                || (hasDraftedMember(change) && status.findings == null && "requester".equals(status.nextActor));
+                || (hasDraftedMember(change)
+                        && status.findings == null
+                        && ChangeProgress.of(change).waitsFor(Actor.REQUESTER));
     }
 
     /** Whether a draft is marked ready, and its status does not show that yet. */
@@ -62,7 +63,7 @@ public final class ChangeState {
         return !change.getSpec().stillDraft()
                 && change.getStatus() != null
                 && (Boolean.TRUE.equals(change.getStatus().draft) || hasDraftedMember(change))
-                && !"platform".equals(change.getStatus().nextActor);
+                && !ChangeProgress.of(change).waitsFor(Actor.PLATFORM);
     }
 
     private static boolean hasDraftedMember(InfrastructureChange change) {
@@ -79,35 +80,37 @@ public final class ChangeState {
     }
 
     public static boolean needsAdministrator(InfrastructureChange change) {
-        return isBeforeReview(change) && change.getStatus() != null && "platform".equals(change.getStatus().nextActor);
+        return isBeforeReview(change) && ChangeProgress.of(change).waitsFor(Actor.PLATFORM);
     }
 
     /** Whether the change has its approvals, and the forge would not merge its pull request yet. */
     public static boolean waitsForBranchRules(InfrastructureChange change) {
-        return waitsForBranchRules(phase(change), message(change));
-    }
-
-    private static boolean waitsForBranchRules(Phase phase, String message) {
-        return (phase == Phase.AwaitingApproval || phase == Phase.Approved)
-                && message != null
-                && message.startsWith(BRANCH_RULES);
+        return ChangeProgress.of(change).reason() == WaitReason.BRANCH_RULES;
     }
 
     /** Null unless an approval or a permission is missing. */
     public static String approverCommand(InfrastructureChange change) {
-        return waitsForBranchRules(change) ? null : ApproverCommand.of(change).orElse(null);
+        return ApproverCommand.of(change).orElse(null);
     }
 
-    /** The phase and the message, for a terminal. */
-    public static String statusLine(Phase phase, String message) {
-        return waitsForBranchRules(phase, message)
+    /** The phase and the message, for a terminal. The phase AwaitingApproval would contradict the message of an approved plan. */
+    public static String statusLine(Phase phase, String message, ReportedWait waiting) {
+        boolean approved = (phase == Phase.AwaitingApproval || phase == Phase.Approved)
+                && waiting != null
+                && WaitReason.named(waiting.reason())
+                        .filter(WaitReason::followsApproval)
+                        .isPresent();
+        return approved
                 ? "Status: " + message
-                : "Status: " + phase + (message == null ? "" : ". " + message);
+                : "Status: " + phase + (message == null || message.isEmpty() ? "" : ". " + message);
+    }
+
+    public static String statusLine(InfrastructureChange change) {
+        return statusLine(phase(change), message(change), ReportedWait.of(change));
     }
 
     public static String message(InfrastructureChange change) {
-        ChangeStatus status = change.getStatus();
-        return status == null || status.message == null ? "" : Sentences.visible(status.message);
+        return Sentences.visible(ChangeProgress.of(change).message());
     }
 
     /** The refusing findings with their remedies, each on a new line; without any, the status message after a space. */

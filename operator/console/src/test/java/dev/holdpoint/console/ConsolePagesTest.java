@@ -7,6 +7,8 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.console.data.ChangeRow;
+import dev.holdpoint.core.flow.WaitReason;
+import dev.holdpoint.review.text.WaitStatuses;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -85,6 +87,24 @@ class ConsolePagesTest {
 
         shop.world.git.atServer("update-ref", "refs/heads/holdpoint-ledger", "holdpoint-ledger~1");
         assertThat(get("/ledger")).contains("rewritten").doesNotContain("signatures verified", "<table");
+    }
+
+    @Test
+    void a_blocked_change_links_to_its_blocker_which_waits_for_its_merge() throws IOException {
+        String first = ChangeRow.of(shop.add("first", "First", Phase.Applied, "approvers"))
+                .id();
+        InfrastructureChange second = shop.add("second", "Second", Phase.Planning, "holdpoint");
+        second.getStatus().message = "planned as soon as the stack is free";
+        second.getStatus().waiting = WaitStatuses.write(
+                        WaitReason.OTHER_CHANGE.cause().behind(first).at(Optional.of("https://git.example/7")))
+                .orElseThrow();
+
+        assertThat(get("/")).contains("href=\"/changes/" + first + "\"");
+        assertThat(get("/changes/" + ChangeRow.of(second).id()))
+                .contains(
+                        "Waiting for another change",
+                        "Blocked by <a href=\"/changes/" + first,
+                        "href=\"https://git.example/7\"");
     }
 
     @Test

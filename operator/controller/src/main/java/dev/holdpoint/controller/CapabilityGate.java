@@ -7,6 +7,7 @@ import dev.holdpoint.core.approval.PlanAllowance;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
@@ -90,7 +91,8 @@ final class CapabilityGate {
             return new Hold(
                     what
                             + " Nobody on the roster may allow it: that takes a person who may approve this change at tier high.",
-                    Actor.PLATFORM);
+                    Actor.PLATFORM,
+                    WaitReason.PERMISSION);
         }
 
         String message =
@@ -99,7 +101,7 @@ final class CapabilityGate {
                         + (byComment ? "with the comment `/holdpoint allow " + allowance.commit() + "` or " : "")
                         + "with `" + command + "`"
                         + (ignored.isEmpty() ? "" : ". A tag does not count: " + ignored.getFirst());
-        return new Hold(Excerpt.marked(message, MAX_MESSAGE), Actor.APPROVERS);
+        return new Hold(Excerpt.marked(message, MAX_MESSAGE), Actor.APPROVERS, WaitReason.PERMISSION);
     }
 
     /** @param before the status so far; a wait goes on when a moved base branch gives the change another commit */

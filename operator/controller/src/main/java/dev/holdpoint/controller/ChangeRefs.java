@@ -4,6 +4,7 @@ import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
 import dev.holdpoint.controller.pullrequest.PullRequestBranch;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.reconcile.Outcome;
@@ -64,7 +65,7 @@ final class ChangeRefs {
                         .toList(),
                 ChangeRefs::lacksRight);
         return outcome.trouble()
-                .map(why -> Outcome.awaits(Actor.PLATFORM, why, now.plus(AFTER_REFUSAL)))
+                .map(why -> Outcome.awaits(WaitReason.ADMINISTRATOR, Actor.PLATFORM, why, now.plus(AFTER_REFUSAL)))
                 .orElse(outcome);
     }
 

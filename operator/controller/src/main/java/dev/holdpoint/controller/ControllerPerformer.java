@@ -11,6 +11,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.ports.Plans;
 import dev.holdpoint.ports.RefMove;
@@ -302,10 +303,12 @@ final class ControllerPerformer {
         return switch (merging) {
             case MergeOfChange.Merging.Done done -> Outcome.DONE;
             case MergeOfChange.Merging.Conflict conflict ->
-                Outcome.stalled("applied, but the base branch changed " + String.join(", ", conflict.files())
-                        + " meanwhile; merge the commit "
-                        + context.change().getStatus().branch.changeCommit
-                        + " by hand, with a merge commit and not squashed, and push that");
+                Outcome.stalled(
+                        WaitReason.MERGE,
+                        "applied, but the base branch changed " + String.join(", ", conflict.files())
+                                + " meanwhile; merge the commit "
+                                + context.change().getStatus().branch.changeCommit
+                                + " by hand, with a merge commit and not squashed, and push that");
             case MergeOfChange.Merging.Draft draft -> pullRequests.merge(context, draft.commit());
         };
     }

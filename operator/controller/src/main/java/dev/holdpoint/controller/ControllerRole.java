@@ -4,7 +4,6 @@ import dev.holdpoint.api.BranchStatus;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.apply.StackMode;
-import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.DraftState;
@@ -16,6 +15,7 @@ import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.Outcome;
@@ -33,6 +33,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -40,6 +41,9 @@ import java.util.Optional;
  * the ledger.
  */
 final class ControllerRole implements Role {
+    private static final Map<WaitReason, Duration> WHILE_BUSY =
+            Map.of(WaitReason.CAPACITY, RequeueIntervals.IN_GROUP, WaitReason.WINDOW, RequeueIntervals.BEHIND);
+
     private final ControllerObserver observer;
     private final ControllerPerformer performer;
     private final StatusWriter reporter;
@@ -101,9 +105,7 @@ final class ControllerRole implements Role {
                 || (outcome.edit().isEmpty() && StatusOwner.of(now.stage(), now.apply()) != StatusOwner.CONTROLLER)) {
             return false;
         }
-        String message = outcome.trouble().orElse(decision.because());
-        Actor next = outcome.next(decision.next());
-        return reporter.report(change, next, message, status -> {
+        return reporter.report(change, outcome.after(decision), status -> {
             if (InlineBase.isUnrecorded(change) && !now.stage().isEnd()) {
                 status.baseCommit = InlineBase.of(change)
                         .or(() -> seen.context().flatMap(it -> it.refs().at(it.baseRef())))
@@ -239,11 +241,7 @@ final class ControllerRole implements Role {
             case APPLYING -> RequeueIntervals.RUNNING;
             case APPROVED ->
                 seen.lane() instanceof QueuePosition.Busy busy
-                        ? switch (busy.cause()) {
-                            case ORDER, LOCK, PAUSE -> RequeueIntervals.QUEUED;
-                            case CAPACITY -> RequeueIntervals.IN_GROUP;
-                            case CALENDAR -> RequeueIntervals.BEHIND;
-                        }
+                        ? WHILE_BUSY.getOrDefault(busy.cause().reason(), RequeueIntervals.QUEUED)
                         : RequeueIntervals.RUNNING;
             // The entry that records it wakes it.
             case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
@@ -281,7 +279,7 @@ final class ControllerRole implements Role {
     public void trouble(InfrastructureChange change, String why, boolean administrator) {
         FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
         if (stage != FlowPhase.NEW && StatusOwner.ofTrouble(stage) == StatusOwner.CONTROLLER) {
-            reporter.report(change, administrator ? Actor.PLATFORM : Actor.HOLDPOINT, why, status -> {});
+            reporter.trouble(change, why, administrator);
         }
     }
 }

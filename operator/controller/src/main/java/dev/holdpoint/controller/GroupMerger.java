@@ -1,5 +1,6 @@
 package dev.holdpoint.controller;
 
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -39,7 +40,7 @@ final class GroupMerger {
         if (!merging.add(pull)) {
             // A retry of the merger must not change the others' messages.
             return shared(pull, context)
-                    .map(last -> Outcome.awaits(last.awaited(), last.trouble().orElseThrow(), soon()))
+                    .map(last -> Outcome.awaits(last.hold().orElseThrow(), soon()))
                     .orElseGet(this::underWay);
         }
         try {
@@ -70,7 +71,7 @@ final class GroupMerger {
     }
 
     private Outcome underWay() {
-        return Outcome.waits("applied; merging the edits", soon());
+        return Outcome.waits(WaitReason.MERGE, "applied; merging the edits", soon());
     }
 
     private Instant soon() {

@@ -15,6 +15,7 @@ import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -252,7 +253,7 @@ final class PlanTurns {
             return;
         }
         QueueStatus stored = status.queue;
-        Duration length = Actor.HOLDPOINT.word().equals(status.nextActor) ? PlanQueue.LONGEST_TURN : Duration.ZERO;
+        Duration length = ChangeProgress.of(status).waitsFor(Actor.HOLDPOINT) ? PlanQueue.LONGEST_TURN : Duration.ZERO;
         QueueEntry.State state = time(stored.startedAt)
                 .<QueueEntry.State>map(start -> new QueueEntry.Planning(start, start.plus(length)))
                 .orElseGet(() -> stored.position == null ? new QueueEntry.AfterApply() : new QueueEntry.InLine());

@@ -12,6 +12,7 @@ import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.LinePlace;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.ReplanTurn;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.StateStore;
@@ -21,6 +22,7 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StackLine;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.Calendars;
+import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.ImportCommandLine;
 import java.time.Clock;
 import java.time.Duration;
@@ -60,7 +62,7 @@ final class StackQueue {
         StateView state = new StateView(context.state());
         Optional<QueuePosition> busy = atWork(context)
                 .or(() -> inFront(context))
-                .or(() -> context.pause().map(why -> new QueuePosition.Busy(why, QueuePosition.Busy.Cause.PAUSE)))
+                .or(() -> context.pause().map(pause -> new QueuePosition.Busy(pause.because(), pause.cause())))
                 .or(() -> afterWindow(context))
                 .or(() -> behindGroup(context));
         if (busy.isPresent()) {
@@ -71,7 +73,8 @@ final class StackQueue {
                 .find(context.stack())
                 .filter(now -> new StateView(now).lastOrder() == state.lastOrder())
                 .<QueuePosition>map(now -> new QueuePosition.Clear())
-                .orElseGet(() -> new QueuePosition.Busy("another change's apply started first"));
+                .orElseGet(() -> new QueuePosition.Busy(
+                        "another change's apply started first", WaitReason.OTHER_CHANGE.cause()));
     }
 
     /** The pod of an order that was queued beyond its apply window would refuse it. */
@@ -81,8 +84,7 @@ final class StackQueue {
                 .filter(any -> Calendars.closed(policies, clock.instant().minus(TO_MARK))
                         .isPresent())
                 .map(closed -> new QueuePosition.Busy(
-                        "approved, and not applied yet: " + Calendars.words(closed),
-                        QueuePosition.Busy.Cause.CALENDAR));
+                        "approved, and not applied yet: " + Calendars.words(closed), WaitReason.WINDOW.cause()));
     }
 
     /** The cluster serves waiting pods in turn, so those of a wide pull request must not all queue before everybody else's. */
@@ -96,7 +98,7 @@ final class StackQueue {
         return behind
                 ? Optional.of(new QueuePosition.Busy(
                         "approved, and queued: other stacks of the pull request start first",
-                        QueuePosition.Busy.Cause.CAPACITY))
+                        WaitReason.CAPACITY.cause()))
                 : Optional.empty();
     }
 
@@ -141,9 +143,8 @@ final class StackQueue {
         }
         String id =
                 change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
-        boolean running = status.nextActor == null
-                || status.nextActor.equals(Actor.HOLDPOINT.word())
-                || (justProposed && status.nextActor.equals(Actor.APPROVERS.word()));
+        ChangeProgress progress = ChangeProgress.of(status);
+        boolean running = progress.isWithHoldpoint() || (justProposed && progress.waitsFor(Actor.APPROVERS));
         return Optional.of(running ? new ImportStatus.Running(id) : new ImportStatus.Waiting(id));
     }
 
@@ -153,19 +154,19 @@ final class StackQueue {
         return state.lock()
                 .<QueuePosition>map(lock -> new QueuePosition.Busy(
                         "order " + lock.order + " of " + lock.change + " holds the lock",
-                        QueuePosition.Busy.Cause.LOCK))
-                .or(() -> state.unmerged()
-                        .map(order -> new QueuePosition.Busy(
-                                "order " + order + name(context, order) + " is applied and not merged yet")));
+                        WaitReason.LOCK.cause().behind(Optional.ofNullable(lock.change))))
+                .or(() -> state.unmerged().map(order -> unmerged(context, order)));
     }
 
     /** Where it waits for a person, its own status says what for. */
-    private static String name(ChangeContext context, long order) {
-        return context.history()
+    private static QueuePosition unmerged(ChangeContext context, long order) {
+        Optional<String> blocker = context.history()
                 .approval(new PlanApproved.Place(context.stack(), order))
                 .map(approved -> approved.template().subject())
-                .map(change -> " of " + change.namespace() + "/" + change.name())
-                .orElse("");
+                .map(change -> change.namespace() + "/" + change.name());
+        return new QueuePosition.Busy(
+                "order " + order + blocker.map(it -> " of " + it).orElse("") + " is applied and not merged yet",
+                WaitReason.OTHER_CHANGE.cause().behind(blocker));
     }
 
     private Optional<QueuePosition> inFront(ChangeContext context) {
@@ -182,8 +183,9 @@ final class StackQueue {
             }
         });
         return Optional.ofNullable(earlier.firstEntry())
-                .map(front ->
-                        new QueuePosition.Busy("order " + front.getKey() + " of " + front.getValue() + " is in front"));
+                .map(front -> new QueuePosition.Busy(
+                        "order " + front.getKey() + " of " + front.getValue() + " is in front",
+                        WaitReason.OTHER_CHANGE.cause().behind(front.getValue())));
     }
 
     /** Of one that may be applied, or will be as soon as the attestor has marked it: the ledger numbers it before. */

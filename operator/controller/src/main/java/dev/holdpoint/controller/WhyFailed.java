@@ -1,6 +1,7 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.util.Optional;
 
 /**
@@ -23,7 +24,8 @@ final class WhyFailed {
                 .map(outcome -> outcome.message)
                 .map(end -> said.filter(words -> !end.contains(words))
                         .map(words -> end + SAID + words)
-                        .or(() -> Optional.ofNullable(status.message).filter(before -> before.startsWith(end + SAID)))
+                        .or(() -> Optional.of(ChangeProgress.of(status).message())
+                                .filter(before -> before.startsWith(end + SAID)))
                         .orElse(end));
     }
 }

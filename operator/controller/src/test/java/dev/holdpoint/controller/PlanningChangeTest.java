@@ -11,6 +11,7 @@ import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Runs;
 import dev.holdpoint.reconcile.Changes;
@@ -128,6 +129,8 @@ class PlanningChangeTest {
     @Test
     void an_order_at_work_is_seen_before_a_plan_is_started() {
         world.state(status -> status.unmerged = 4L);
-        assertThat(seen().lane()).isEqualTo(new QueuePosition.Busy("order 4 is applied and not merged yet"));
+        assertThat(seen().lane())
+                .isEqualTo(new QueuePosition.Busy(
+                        "order 4 is applied and not merged yet", WaitReason.OTHER_CHANGE.cause()));
     }
 }

@@ -11,6 +11,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.flow.QueuePosition;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.testing.Shop;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,8 +86,10 @@ class StackQueueTest {
                 .lane(seen);
     }
 
-    private void isBusy(String why) {
-        assertThat(lane()).isEqualTo(new QueuePosition.Busy(why));
+    private void isBusy(String why, String blocker) {
+        assertThat(lane())
+                .isEqualTo(new QueuePosition.Busy(
+                        why, WaitReason.OTHER_CHANGE.cause().behind(Optional.ofNullable(blocker))));
     }
 
     /** Two apply pods at once: the second would find another state than it was approved on, and fail for good. */
@@ -95,7 +99,9 @@ class StackQueueTest {
         world.state(status -> status.lastOrder = MINE - 1);
         ordered(other("applying", Phase.Applying, Shop.STACK), MINE - 1);
 
-        assertThat(lane(before)).isEqualTo(new QueuePosition.Busy("another change's apply started first"));
+        assertThat(lane(before))
+                .isEqualTo(new QueuePosition.Busy(
+                        "another change's apply started first", WaitReason.OTHER_CHANGE.cause()));
     }
 
     @Test
@@ -108,7 +114,7 @@ class StackQueueTest {
         ordered(other("chg-a", Phase.Approved, Shop.STACK), 6);
         ordered(other("chg-z", Phase.Approved, Shop.STACK), 5);
 
-        isBusy("order 5 of payments/chg-z is in front");
+        isBusy("order 5 of payments/chg-z is in front", "payments/chg-z");
     }
 
     @Test
@@ -158,14 +164,15 @@ class StackQueueTest {
 
         assertThat(lane())
                 .isEqualTo(new QueuePosition.Busy(
-                        "order 4 of payments/chg-b holds the lock", QueuePosition.Busy.Cause.LOCK));
+                        "order 4 of payments/chg-b holds the lock",
+                        WaitReason.LOCK.cause().behind("payments/chg-b")));
     }
 
     @Test
     void what_is_applied_and_not_merged_keeps_the_stack_busy() {
         world.state(status -> status.unmerged = 4L);
 
-        isBusy("order 4 is applied and not merged yet");
+        isBusy("order 4 is applied and not merged yet", null);
     }
 
     /** Between the two steps the attestor may die; a later order that went first would cost this one its votes. */
@@ -179,7 +186,7 @@ class StackQueueTest {
         world.kube.client().resource(other).updateStatus();
         world.git.append(world.shop.vote("ada", "approve", numbered), world.shop.approved(numbered, 5, "ada"));
 
-        isBusy("order 5 of payments/numbered is in front");
+        isBusy("order 5 of payments/numbered is in front", "payments/numbered");
 
         world.now = Shop.NOW.plus(Duration.ofMinutes(4));
         assertThat(lane()).as("what keeps it may need people").isEqualTo(new QueuePosition.Clear());

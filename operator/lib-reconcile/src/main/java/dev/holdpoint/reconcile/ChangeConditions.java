@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.review.text.ChangeProgress;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;
@@ -52,7 +53,7 @@ public final class ChangeConditions {
                 after.add(other);
             }
         }
-        String message = status.message == null ? "" : status.message;
+        String message = ChangeProgress.of(status).message();
         String reason = status.phase.name();
         after.add(new Said("Ready", row.ready(), reason, message).after(before, generation, now));
         after.add(new Said("Reconciling", stalled ? "False" : row.reconciling(), reason, message)

@@ -7,6 +7,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.ports.Notice;
 import dev.holdpoint.ports.Telemetry;
+import dev.holdpoint.review.text.ChangeProgress;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
@@ -78,7 +79,7 @@ public final class EventRecorder {
     }
 
     private static String note(ChangeStatus status) {
-        StringBuilder note = new StringBuilder(status.message == null ? "" : status.message);
+        StringBuilder note = new StringBuilder(ChangeProgress.of(status).message());
         if (status.phase == Phase.Refused && status.findings != null) {
             for (FindingStatus finding : status.findings) {
                 note.append("; ").append(finding.rule);

@@ -3,10 +3,16 @@ package dev.holdpoint.reconcile;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitCause;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.ports.Telemetry;
+import dev.holdpoint.review.text.ChangeProgress;
+import dev.holdpoint.review.text.WaitStatuses;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Clock;
@@ -79,8 +85,24 @@ public final class StatusWriter {
         Telemetry.get().statusWritten(seen, copy.getStatus(), clock.instant());
     }
 
-    /** Writes the status if the edit changes it. Returns true when something was written. */
+    /** Reports a reconcile that failed. */
+    public void trouble(InfrastructureChange seen, String why, boolean administrator) {
+        report(
+                seen,
+                administrator
+                        ? new Hold(why, Actor.PLATFORM, WaitReason.ADMINISTRATOR)
+                        : new Hold(why, Actor.HOLDPOINT, WaitReason.OUTAGE),
+                status -> {});
+    }
+
     public boolean report(InfrastructureChange seen, Actor actor, String message, Consumer<ChangeStatus> edit) {
+        return report(seen, new Hold(message, actor, WaitReason.of(actor)), edit);
+    }
+
+    /** Writes the status if the edit changes it. Returns true when something was written. */
+    public boolean report(InfrastructureChange seen, Hold hold, Consumer<ChangeStatus> edit) {
+        Actor actor = hold.next();
+        String message = hold.because();
         InfrastructureChange copy = json.clone(seen);
         ChangeStatus status = copy.getStatus() == null ? new ChangeStatus() : copy.getStatus();
         copy.setStatus(status);
@@ -100,6 +122,9 @@ public final class StatusWriter {
                 .orElse("");
         status.message = Excerpt.marked(message + problem, MAX_MESSAGE);
         status.nextActor = next.word();
+        status.waiting = WaitStatuses.write(
+                        linked(hold.cause(), ChangeProgress.of(seen).cause()))
+                .orElse(null);
         status.observedGeneration = seen.getMetadata().getGeneration();
         status.stack = seen.getSpec().stacks.getFirst();
         if (status.phase != null) {
@@ -121,5 +146,25 @@ public final class StatusWriter {
                 // An agent's reason to withdraw stands in it: a new line would begin another entry.
                 status.message.replaceAll("\\p{Cntrl}+", " "));
         return true;
+    }
+
+    /** Adds the pull request of the change that goes first. */
+    private WaitCause linked(WaitCause cause, WaitCause before) {
+        return cause.at(cause.url()
+                .or(() -> cause.blocker()
+                        .flatMap(id -> before.url()
+                                .filter(any -> before.blocker().equals(cause.blocker()))
+                                .or(() -> pullRequestOf(id)))));
+    }
+
+    private Optional<String> pullRequestOf(String change) {
+        return ChangeId.parse(change)
+                .map(id -> client.resources(InfrastructureChange.class)
+                        .inNamespace(id.namespace())
+                        .withName(id.name())
+                        .get())
+                .map(InfrastructureChange::getStatus)
+                .map(status -> status.pullRequest)
+                .map(pull -> pull.url);
     }
 }

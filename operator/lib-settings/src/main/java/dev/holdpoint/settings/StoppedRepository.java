@@ -29,12 +29,10 @@ public final class StoppedRepository {
                 + " If no clone is complete, an installer runs `holdpoint recover --prepare --same-cluster`.";
     }
 
-    public static boolean isStopped(String message) {
-        return message.startsWith(PREFIX);
-    }
-
     /** The repository's status message, if it is stopped. */
     public static Optional<String> of(ChangeRepository repository) {
-        return Optional.ofNullable(repository.getStatus()).map(it -> it.message).filter(StoppedRepository::isStopped);
+        return Optional.ofNullable(repository.getStatus())
+                .filter(it -> UnreadyReason.of(it) == UnreadyReason.LedgerStopped)
+                .map(it -> it.message);
     }
 }

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.cli.follow.ChangeReport;
 import dev.holdpoint.cli.follow.ChangeStanding;
 import dev.holdpoint.cli.propose.DeclaringCommand;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.review.text.DiffBlocks;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +108,18 @@ final class ToolResults {
                 return "The change is approved, and waits for the repository's branch rules, which the message names. If a check"
                         + " fails because of your edits, correct them and call revise_change. Otherwise give the user the message, or call wait_for_change.";
             }
-            if (status.advice() != null) {
+            ReportedWait waiting = status.waiting();
+            WaitReason reason = waiting == null
+                    ? WaitReason.NOTHING
+                    : WaitReason.named(waiting.reason()).orElseThrow();
+            if (reason == WaitReason.MERGE && status.state() != ChangeStanding.working) {
+                return "The change is applied, and its merge needs a person. Do not revise it. Give the user the message and its link.";
+            }
+            if (status.state() == ChangeStanding.working && waiting != null && waiting.blockedBy() != null) {
+                return "The change waits for " + waiting.blockedBy()
+                        + ", and continues by itself. Do not propose it again; call wait_for_change.";
+            }
+            if (reason == WaitReason.REJECTION && status.state() == ChangeStanding.needs_revision) {
                 return "A reviewer rejected the change. Read status.feedback, which quotes the reviewers; if it gives no reason, ask the user."
                         + " Edit the files and call revise_change, or push if you opened the pull request from a branch."
                         + " The revision continues on the same pull request.";

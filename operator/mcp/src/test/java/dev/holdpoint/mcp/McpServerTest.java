@@ -15,6 +15,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.InventoryResource;
 import dev.holdpoint.api.InventorySpec;
+import dev.holdpoint.api.ObstacleName;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.PullRequestState;
@@ -27,7 +28,9 @@ import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.cli.propose.ProposeCommand;
 import dev.holdpoint.cli.state.StateCli;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.review.text.WaitStatuses;
 import dev.holdpoint.testing.KubeServer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -348,6 +351,27 @@ final class McpServerTest {
         change.getStatus().pullRequest = new PullRequestStatus();
         change.getStatus().pullRequest.state = state;
         return cluster.client().resource(change).updateStatus();
+    }
+
+    @Test
+    void a_wait_for_another_change_is_no_rejection() throws IOException {
+        install();
+        Files.writeString(folder.resolve("infra/shop/main.tf"), "locals {\n  size = 2\n}\n");
+        String name = call("propose_change", Map.of("title", "A", "reason", "B."))
+                .at("/status/change")
+                .asText();
+        InfrastructureChange change = stored(name);
+        change.getStatus().phase = Phase.Planning;
+        change.getStatus().nextActor = "holdpoint";
+        change.getStatus().obstacle = ObstacleName.LockHeld;
+        change.getStatus().waiting =
+                WaitStatuses.write(WaitReason.LOCK.cause().behind("a/first")).orElseThrow();
+        cluster.client().resource(change).updateStatus();
+
+        JsonNode result = call("get_change", Map.of("change", name));
+
+        assertThat(result.at("/status/waiting/reason").asText()).isEqualTo("Lock");
+        assertThat(result.at("/next").asText()).startsWith("The change waits for a/first");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.ports.CopyHealth;
 import dev.holdpoint.ports.Telemetry;
+import dev.holdpoint.reconcile.Phases;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -20,13 +21,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Counts and times what a role does to changes and asks of forges. */
 final class EventMetrics implements Telemetry {
-    private static final Set<Phase> ENDS =
-            EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired, Phase.Merged);
+    private static final Set<Phase> ENDS = Stream.of(Phase.values())
+            .filter(phase -> Phases.stage(phase).isEnd())
+            .collect(Collectors.toSet());
     private static final Set<Phase> UNPLANNED = EnumSet.of(Phase.Pending, Phase.Open, Phase.Planning);
 
     private final CopyMetrics copies;

@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.review.text.ChangeProgress;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -81,11 +82,7 @@ final class InventoryMetrics {
 
     /** A failed change names the administrator for good, so counting it would keep an alert firing for good. */
     private static boolean isStalled(InfrastructureChange change) {
-        boolean ended = switch (phase(change)) {
-            case Applied, Failed, Withdrawn, Superseded, Expired, Merged -> true;
-            case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying, Reviewed, Drafted ->
-                false;
-        };
-        return !ended && change.getStatus() != null && Actor.PLATFORM.word().equals(change.getStatus().nextActor);
+        ChangeProgress progress = ChangeProgress.of(change);
+        return !progress.hasEnded() && progress.waitsFor(Actor.PLATFORM);
     }
 }

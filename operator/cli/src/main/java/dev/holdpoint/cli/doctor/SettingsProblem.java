@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.doctor;
 
 import dev.holdpoint.api.SettingsStatus;
-import dev.holdpoint.settings.StoppedRepository;
 import dev.holdpoint.settings.Takeovers;
+import dev.holdpoint.settings.UnreadyReason;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,29 +49,24 @@ public record SettingsProblem(Cause cause, String message) {
         if (refusal.isPresent()) {
             return Optional.of(new SettingsProblem(
                     Cause.STOPPED,
-                    refusal.get() + (StoppedRepository.isStopped(status.message) ? ". It is " + status.message : "")));
+                    refusal.get() + (causeOf(status) == Cause.STOPPED ? ". It is " + status.message : "")));
         }
         return status.conditions.stream()
                         .anyMatch(it ->
                                 it.getType().equals("Ready") && it.getStatus().equals("True"))
                 ? Optional.empty()
-                : Optional.of(new SettingsProblem(causeOf(status.message), status.message));
+                : Optional.of(new SettingsProblem(causeOf(status), status.message));
     }
 
-    /** The conditions have one reason for all causes, so only the message tells them apart. */
-    private static Cause causeOf(String message) {
-        if (StoppedRepository.isStopped(message)) {
-            return Cause.STOPPED;
-        }
-        if (message.startsWith("cannot be read:")) {
-            return Cause.UNREADABLE;
-        }
-        if (message.startsWith("nothing is applied:") || message.startsWith("its changes wait:")) {
-            return Cause.BLOCKED;
-        }
-        if (message.contains("has no StackState")) {
-            return message.contains("has no StackState yet") ? Cause.NO_STATE_YET : Cause.STATE_LOST;
-        }
-        return message.contains("not in force:") ? Cause.REJECTED : Cause.INVALID;
+    private static Cause causeOf(SettingsStatus status) {
+        return switch (UnreadyReason.of(status)) {
+            case NoStateYet -> Cause.NO_STATE_YET;
+            case StateLost -> Cause.STATE_LOST;
+            case LedgerStopped -> Cause.STOPPED;
+            case Unreadable -> Cause.UNREADABLE;
+            case NotSigned -> Cause.REJECTED;
+            case Blocked -> Cause.BLOCKED;
+            case Invalid -> Cause.INVALID;
+        };
     }
 }

@@ -7,10 +7,12 @@ import dev.holdpoint.api.FeedbackStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeState;
+import dev.holdpoint.cli.ReportedWait;
+import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.ports.ChangeStep;
-import dev.holdpoint.review.text.ApproverCommand;
+import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.CloudFormationNotice;
-import dev.holdpoint.review.text.ObstacleText;
+import dev.holdpoint.review.text.NextCommand;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.ArrayList;
@@ -86,7 +88,10 @@ public record ChangeReport(
         Boolean observed,
 
         @JsonPropertyDescription("True until a draft is marked ready.")
-        Boolean draft) {
+        Boolean draft,
+
+        @JsonPropertyDescription("What the change waits for, and the next command.")
+        ReportedWait waiting) {
 
     /** @param severity refuse, ask or note */
     public record ReportedFinding(
@@ -94,7 +99,7 @@ public record ChangeReport(
 
     public static ChangeReport of(InfrastructureChange change) {
         ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
-        boolean forge = status.pullRequest != null && "platform".equals(status.pullRequest.nextActor);
+        ChangeProgress progress = ChangeProgress.of(change).withForgeProblem();
         List<FeedbackStatus> written = ChangeFeedback.of(change);
         List<QuotedFeedback> feedback = QuotedFeedback.of(written);
         return new ChangeReport(
@@ -111,8 +116,8 @@ public record ChangeReport(
                 status.summary,
                 status.tier == null ? null : status.tier.name().toLowerCase(Locale.ROOT),
                 status.approvals,
-                forge ? status.pullRequest.nextActor : status.nextActor,
-                forge ? status.pullRequest.problem : status.message,
+                progress.actor().map(Actor::word).orElse(null),
+                progress.message().isEmpty() ? null : progress.message(),
                 status.pullRequest != null && status.pullRequest.url != null ? status.pullRequest.url : status.reviewAt,
                 Stream.concat(
                                 all(status.findings),
@@ -137,13 +142,16 @@ public record ChangeReport(
                                 UncoveredStacks.of(List.of(change)).sentence().map(it -> it + "."),
                                 CloudFormationNotice.of(status),
                                 ChangeFeedback.advice(change)
-                                        .or(() -> ObstacleText.of(change).map(it -> it.advice() + " " + it.command())))
+                                        .or(() -> NextCommand.remedy(change)
+                                                .filter(any -> status.obstacle != null)
+                                                .map(it -> it.advice() + " " + it.command())))
                         .flatMap(Optional::stream)
                         .reduce((first, next) -> first + " " + next)
                         .orElse(null),
                 stepSeconds(status),
                 status.observed,
-                change.getSpec().stillDraft() ? Boolean.TRUE : null);
+                change.getSpec().stillDraft() ? Boolean.TRUE : null,
+                ReportedWait.of(change));
     }
 
     private static Map<String, Double> stepSeconds(ChangeStatus status) {
@@ -174,7 +182,7 @@ public record ChangeReport(
             lines.add("Plan: " + summary + (tier == null ? "" : ", tier " + tier)
                     + (approvals == null ? "" : ", approvals " + approvals));
         }
-        lines.add(ChangeState.statusLine(phase, message));
+        lines.add(ChangeState.statusLine(phase, message, waiting));
         if (nextActor != null) {
             lines.add("Next: " + nextActor);
         }
@@ -201,12 +209,12 @@ public record ChangeReport(
                     + (feedbackOmitted == null ? "" : " (" + feedbackOmitted + " older left out)") + ":");
             feedback.forEach(entry -> lines.addAll(entry.lines()));
         }
-        if (advice != null) {
-            lines.add(advice);
-        }
-        if (approverCommand != null) {
-            lines.addAll(ApproverCommand.lines(approverCommand));
-        }
+        Stream.ofNullable(advice).forEach(lines::add);
+        // The advice on an obstacle ends with the next command.
+        Stream.ofNullable(waiting)
+                .flatMap(ReportedWait::lines)
+                .filter(line -> advice == null || !advice.contains(line.strip()))
+                .forEach(lines::add);
         return lines.stream().map(Sentences::visible).toList();
     }
 }

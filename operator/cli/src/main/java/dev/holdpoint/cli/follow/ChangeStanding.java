@@ -2,10 +2,10 @@ package dev.holdpoint.cli.follow;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
-import java.util.Objects;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.review.text.ChangeProgress;
 
 /** A change's phase and next actor, reduced to what its requester does next. The names are those in JSON. */
 public enum ChangeStanding {
@@ -30,25 +30,25 @@ public enum ChangeStanding {
     }
 
     static ChangeStanding of(InfrastructureChange change) {
-        ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
-        Phase phase = ChangeState.phase(change);
+        ChangeProgress progress = ChangeProgress.of(change);
+        ChangeStatus status = progress.status();
         // A change that was split has no apply of its own.
         if (status.members != null
                 && !status.members.isEmpty()
                 && status.members.stream().allMatch(member -> Boolean.TRUE.equals(member.merged))) {
             return applied;
         }
-        return switch (phase) {
+        return switch (progress.phase()) {
             case Withdrawn, Superseded, Expired -> closed;
             case Merged -> merged;
-            case Failed -> "platform".equals(status.nextActor) ? needs_administrator : needs_revision;
+            case Failed -> progress.waitsFor(Actor.PLATFORM) ? needs_administrator : needs_revision;
             // Until the edits are merged, a checkout would propose them again.
-            case Applied -> "nobody".equals(status.nextActor) ? applied : byActor(status);
-            case Applying -> byActor(status);
+            case Applied -> progress.waitsFor(Actor.NOBODY) ? applied : byActor(progress);
+            case Applying -> byActor(progress);
             case Refused, Rejected ->
                 change.getSpec().withdrawal == null && !ChangeState.isBecomingReady(change) ? needs_revision : working;
             case Pending, Open, Planning, AwaitingApproval, Approved, Reviewed, Drafted ->
-                change.getSpec().withdrawal == null ? beforeApply(change, byActor(status)) : working;
+                change.getSpec().withdrawal == null ? beforeApply(change, byActor(progress)) : working;
         };
     }
 
@@ -59,17 +59,16 @@ public enum ChangeStanding {
         return ChangeState.isBecomingReady(change) ? working : ChangeState.isDrafted(change) ? draft : byActor;
     }
 
-    private static ChangeStanding byActor(ChangeStatus status) {
-        if ("platform".equals(status.nextActor)
-                || (status.pullRequest != null && "platform".equals(status.pullRequest.nextActor))) {
+    private static ChangeStanding byActor(ChangeProgress progress) {
+        if (progress.waitsFor(Actor.PLATFORM) || progress.forgeNeedsAdministrator()) {
             return needs_administrator;
         }
-        if ("requester".equals(status.nextActor)) {
+        if (progress.waitsFor(Actor.REQUESTER)) {
             return needs_revision;
         }
-        if (Boolean.TRUE.equals(status.observed) && "nobody".equals(status.nextActor)) {
+        if (Boolean.TRUE.equals(progress.status().observed) && progress.waitsFor(Actor.NOBODY)) {
             return reviewed;
         }
-        return "approvers".equals(status.nextActor) ? needs_approval : working;
+        return progress.waitsFor(Actor.APPROVERS) ? needs_approval : working;
     }
 }

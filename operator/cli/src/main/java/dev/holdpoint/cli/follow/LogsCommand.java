@@ -130,7 +130,7 @@ public final class LogsCommand implements Callable<Integer> {
             noteMissing(round(last));
             RedactedLog.of(last).lines().forEach(this::line);
         } else {
-            line(Sentences.visible(ChangeState.statusLine(ChangeState.phase(last), last.getStatus().message)));
+            line(Sentences.visible(ChangeState.statusLine(last)));
         }
     }
 

@@ -40,7 +40,7 @@ public record RedactedLog(
             status.progress.resources.forEach(resource -> lines.add(line(resource)));
             lines.add(counts(status.progress));
         }
-        lines.add(ChangeState.statusLine(ChangeState.phase(change), status.message));
+        lines.add(ChangeState.statusLine(change));
         return new RedactedLog(
                 ChangeName.of(change).toString(),
                 isRunning(change),

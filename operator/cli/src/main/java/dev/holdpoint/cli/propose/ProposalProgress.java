@@ -7,7 +7,9 @@ import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Pause;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -44,7 +46,9 @@ final class ProposalProgress {
         if (status == null) {
             return false;
         }
-        if (!ChangeState.isOpen(change) || ChangeState.needsAdministrator(change) || forgeNeedsAdministrator(change)) {
+        if (!ChangeState.isOpen(change)
+                || ChangeState.needsAdministrator(change)
+                || ChangeProgress.of(change).forgeNeedsAdministrator()) {
             return true;
         }
         if (ChangeState.phase(change) == Phase.AwaitingApproval) {
@@ -55,18 +59,12 @@ final class ProposalProgress {
         if (!ChangeState.isBeforeReview(change) && !ChangeState.isDrafted(change)) {
             return true;
         }
-        boolean forPeople = "approvers".equals(status.nextActor) || "requester".equals(status.nextActor);
+        boolean forPeople = ChangeProgress.of(change).waitsFor(Actor.APPROVERS, Actor.REQUESTER);
         boolean allPlanned = status.members != null
                 && !status.members.isEmpty()
                 && status.members.stream()
                         .allMatch(member -> member.phase != null && !ChangeState.isBeforeReview(member.phase));
         return (forPeople || allPlanned)
                 && (!onForge || (status.pullRequest != null && status.pullRequest.url != null));
-    }
-
-    static boolean forgeNeedsAdministrator(InfrastructureChange change) {
-        return change.getStatus() != null
-                && change.getStatus().pullRequest != null
-                && "platform".equals(change.getStatus().pullRequest.nextActor);
     }
 }

@@ -7,7 +7,9 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.ChangeState;
-import dev.holdpoint.review.text.ApproverCommand;
+import dev.holdpoint.cli.ReportedWait;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;
@@ -45,12 +47,13 @@ record ProposalResult(
         String approverCommand,
         String diff,
         String readyCommand,
-        String warning) {
+        String warning,
+        ReportedWait waiting) {
 
     static ProposalResult of(InfrastructureChange change, List<String> leftOut, Optional<String> diff) {
         ChangeSpec spec = change.getSpec();
         ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
-        boolean forge = ProposalProgress.forgeNeedsAdministrator(change);
+        ChangeProgress progress = ChangeProgress.of(change).withForgeProblem();
         return new ProposalResult(
                 "holdpoint.dev/propose/v1",
                 change.getMetadata().getNamespace() + "/" + change.getMetadata().getName(),
@@ -63,14 +66,15 @@ record ProposalResult(
                 ChangeState.phase(change),
                 status.summary,
                 status.tier,
-                forge ? status.pullRequest.nextActor : status.nextActor,
-                forge ? status.pullRequest.problem : status.message,
+                progress.actor().map(Actor::word).orElse(null),
+                progress.message().isEmpty() ? null : progress.message(),
                 status.pullRequest != null && status.pullRequest.url != null ? status.pullRequest.url : status.reviewAt,
                 Objects.requireNonNullElse(status.findings, List.of()),
                 ChangeState.approverCommand(change),
                 diff.orElse(null),
                 ChangeState.readyCommand(change),
-                UncoveredStacks.of(List.of(change)).sentence().orElse(null));
+                UncoveredStacks.of(List.of(change)).sentence().orElse(null),
+                ReportedWait.of(change));
     }
 
     /** The lines that follow the wait. */
@@ -80,7 +84,7 @@ record ProposalResult(
                         ? ""
                         : "Plan: " + summary
                                 + (tier == null ? "" : ", tier " + tier.name().toLowerCase(Locale.ROOT)),
-                ChangeState.statusLine(phase, message),
+                ChangeState.statusLine(phase, message, waiting),
                 warning == null ? "" : "Warning: " + warning,
                 review == null ? "" : "Review: " + review,
                 readyCommand == null ? "" : "If the plan is right, run: " + readyCommand);
@@ -92,8 +96,9 @@ record ProposalResult(
                                         + it.saw),
                         Stream.concat(
                                         status,
-                                        Stream.ofNullable(approverCommand)
-                                                .flatMap(it -> ApproverCommand.lines(it).stream()))
+                                        Stream.ofNullable(waiting)
+                                                .filter(any -> readyCommand == null)
+                                                .flatMap(ReportedWait::lines))
                                 .filter(line -> !line.isEmpty()))
                 .flatMap(Function.identity())
                 .map(Sentences::visible);

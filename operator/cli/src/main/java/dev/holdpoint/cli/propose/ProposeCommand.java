@@ -11,6 +11,7 @@ import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
@@ -192,7 +193,8 @@ public final class ProposeCommand implements Callable<Integer> {
                                     .map(line -> "\nIf all of that is intended, run:\n  " + line)
                                     .orElse(""));
         }
-        return ChangeState.needsAdministrator(change) || ProposalProgress.forgeNeedsAdministrator(change)
+        return ChangeState.needsAdministrator(change)
+                        || ChangeProgress.of(change).forgeNeedsAdministrator()
                 ? Exit.STALLED
                 : Exit.DONE;
     }

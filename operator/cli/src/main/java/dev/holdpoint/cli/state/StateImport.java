@@ -14,6 +14,7 @@ import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,7 +70,7 @@ public record StateImport(String stack, String namespace, String name, String re
     private static boolean awaitsPullRequest(InfrastructureChange change) {
         ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
         boolean progressing = ChangeState.isBeforeReview(change)
-                ? status.nextActor == null || status.nextActor.equals("holdpoint")
+                ? ChangeProgress.of(change).isWithHoldpoint()
                 : status.phase == Phase.AwaitingApproval;
         return progressing
                 && (status.pullRequest == null

@@ -5,7 +5,9 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
+import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.Redactor;
 import java.time.Instant;
 import java.util.Objects;
@@ -20,6 +22,8 @@ import java.util.regex.Pattern;
  * @param message empty once the change has ended
  * @param merged true for a change that was split, once all its stacks are applied
  * @param observed whether its review is only advice
+ * @param hasEnded false for an applied change whose merge needs a person
+ * @param delay the headline of a wait that the phase does not show
  */
 public record ChangeRow(
         String namespace,
@@ -37,7 +41,9 @@ public record ChangeRow(
         String message,
         String pullRequest,
         boolean merged,
-        boolean observed) {
+        boolean observed,
+        boolean hasEnded,
+        String delay) {
     private static final int MAX_MESSAGE = 240;
     private static final Pattern WORD = Pattern.compile("\\S+");
     private static final String HIDDEN = "(hidden)";
@@ -45,7 +51,9 @@ public record ChangeRow(
     public static ChangeRow of(InfrastructureChange change) {
         ChangeSpec spec = change.getSpec();
         ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
-        Phase phase = Objects.requireNonNullElse(status.phase, Phase.Pending);
+        ChangeProgress progress = ChangeProgress.of(status);
+        Phase phase = progress.phase();
+        boolean ended = progress.hasEnded() && !progress.needsMerge();
         return new ChangeRow(
                 change.getMetadata().getNamespace().intern(),
                 change.getMetadata().getName(),
@@ -58,13 +66,19 @@ public record ChangeRow(
                 status.tier,
                 text(status.summary).intern(),
                 text(status.approvals).intern(),
-                text(status.nextActor).intern(),
-                isEnd(phase) ? "" : Excerpt.marked(text(status.message), MAX_MESSAGE),
+                progress.actor().map(Actor::word).orElse(""),
+                ended ? "" : Excerpt.marked(progress.message(), MAX_MESSAGE),
                 status.pullRequest == null ? "" : text(status.pullRequest.url),
                 phase == Phase.Superseded
                         && status.members != null
                         && status.members.stream().allMatch(it -> it.merged != null),
-                Boolean.TRUE.equals(status.observed));
+                Boolean.TRUE.equals(status.observed),
+                ended,
+                progress.isApproved()
+                                || progress.needsMerge()
+                                || progress.cause().blocker().isPresent()
+                        ? progress.headline().intern()
+                        : "");
     }
 
     private static String text(String value) {
@@ -79,18 +93,6 @@ public record ChangeRow(
         String byWord = WORD.matcher(title)
                 .replaceAll(word -> Matcher.quoteReplacement(Redactor.suspects(word.group()) ? HIDDEN : word.group()));
         return byWord.equals(title) || Redactor.suspects(byWord) ? "(title hidden: it may contain a secret)" : byWord;
-    }
-
-    private static boolean isEnd(Phase phase) {
-        return switch (phase) {
-            case Applied, Failed, Withdrawn, Superseded, Expired, Merged -> true;
-            case Pending, Open, Planning, Refused, AwaitingApproval, Approved, Rejected, Applying, Reviewed, Drafted ->
-                false;
-        };
-    }
-
-    public boolean hasEnded() {
-        return isEnd(phase);
     }
 
     /** As {@code NAMESPACE/NAME}. */

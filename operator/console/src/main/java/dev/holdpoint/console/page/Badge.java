@@ -2,6 +2,7 @@ package dev.holdpoint.console.page;
 
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.console.data.ChangeRow;
+import dev.holdpoint.core.flow.Actor;
 import java.util.Locale;
 
 /**
@@ -31,6 +32,9 @@ record Badge(String text, String tone) {
     }
 
     static Badge phase(ChangeRow change) {
+        if (!change.delay().isEmpty()) {
+            return change.nextActor().equals(Actor.HOLDPOINT.word()) ? busy(change.delay()) : warn(change.delay());
+        }
         String name = words(change.phase());
         return switch (change.phase()) {
             case Pending, Open, Planning, Approved, Applying -> busy(name);

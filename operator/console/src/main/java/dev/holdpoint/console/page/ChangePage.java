@@ -3,7 +3,6 @@ package dev.holdpoint.console.page;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MemberStatus;
-import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.RecoveryPointState;
 import dev.holdpoint.api.RecoveryPointStatus;
 import dev.holdpoint.api.ResourceProgress;
@@ -14,6 +13,8 @@ import dev.holdpoint.console.data.GitMirrors;
 import dev.holdpoint.console.data.GitSnapshot;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.review.text.ApproverCommand;
+import dev.holdpoint.review.text.ChangeProgress;
+import dev.holdpoint.review.text.NextCommand;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -25,10 +26,14 @@ public final class ChangePage {
     /** A line of a short list: a name, a badge and an explanation. The link may be empty. */
     private record Line(String name, String href, Badge badge, String detail) {}
 
+    /** What the change waits for. Each text may be empty, and the remedy null. */
+    private record Notice(
+            String actor, String message, String blocker, String blockerHref, String url, NextCommand remedy) {}
+
     private record Model(
             ChangeItem change,
             ChangeStatus status,
-            boolean open,
+            Notice notice,
             boolean approvable,
             String command,
             ShownTime expires,
@@ -72,7 +77,8 @@ public final class ChangePage {
         List<Proven> entries = git.entries().stream()
                 .filter(it -> it.entry().field("Change-UID").equals(uid))
                 .toList();
-        boolean approvable = row.phase() == Phase.AwaitingApproval;
+        ChangeProgress progress = ChangeProgress.of(status);
+        boolean approvable = progress.needsApprovals();
         String supersedes = change.getSpec().supersedes;
         return WebPage.of(
                 "change",
@@ -81,7 +87,7 @@ public final class ChangePage {
                 new Model(
                         ChangeItem.of(row, mirrors.names(), now),
                         status,
-                        !row.hasEnded(),
+                        notice(change, row),
                         approvable,
                         ApproverCommand.of(change).orElse(null),
                         approvable && status.plan != null ? ShownTime.of(status.plan.expires, now) : null,
@@ -97,6 +103,18 @@ public final class ChangePage {
                         supersedes == null ? "" : PageLinks.change(namespace + "/" + supersedes),
                         git.problem().orElse(""),
                         entries.isEmpty() ? "" : "/ledger?repository=" + PageQuery.encoded(repository) + "&q=" + uid));
+    }
+
+    private static Notice notice(InfrastructureChange change, ChangeRow row) {
+        ChangeProgress progress = ChangeProgress.of(change);
+        String blocker = progress.cause().blocker().orElse("");
+        return new Notice(
+                row.hasEnded() ? "" : row.nextActor(),
+                progress.message(),
+                blocker,
+                PageLinks.change(blocker),
+                progress.cause().url().map(PageLinks::external).orElse(""),
+                NextCommand.remedy(change).orElse(null));
     }
 
     private static <T> Stream<T> all(List<T> list) {

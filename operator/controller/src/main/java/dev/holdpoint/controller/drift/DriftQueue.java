@@ -5,11 +5,11 @@ import dev.holdpoint.api.DriftResult;
 import dev.holdpoint.api.DriftStatus;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.DriftSchedule;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Chooses the stack to check next, from the informers alone: the one that has been due longest and is in no change's way. */
 final class DriftQueue {
@@ -31,10 +30,6 @@ final class DriftQueue {
 
     private static final Duration POSTPONEMENT = Duration.ofSeconds(30);
     private static final int MAX_POSTPONEMENTS = 3;
-
-    private static final List<String> PEOPLE = Stream.of(Actor.REQUESTER, Actor.APPROVERS, Actor.PLATFORM)
-            .map(Actor::word)
-            .toList();
 
     private final Lister lister;
     private final Changes changes;
@@ -117,7 +112,7 @@ final class DriftQueue {
         changes.eachOutline(change -> {
             ChangeStatus status = change.getStatus();
             boolean accepted = status != null && status.phase != null;
-            if (accepted && status.nextActor != null && PEOPLE.contains(status.nextActor)) {
+            if (accepted && ChangeProgress.of(status).waitsForPeople()) {
                 return;
             }
             List<Set<String>> sets = !accepted

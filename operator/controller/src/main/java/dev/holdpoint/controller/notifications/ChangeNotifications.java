@@ -6,13 +6,15 @@ import dev.holdpoint.api.ObstacleName;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupMember;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.verdict.input.DataWaiver;
 import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.notifications.Notification;
 import dev.holdpoint.ports.notifications.Notification.Reason;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.text.ApproverCommand;
-import dev.holdpoint.review.text.ObstacleText;
+import dev.holdpoint.review.text.ChangeProgress;
+import dev.holdpoint.review.text.NextCommand;
 import dev.holdpoint.review.text.Sentences;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,8 +53,7 @@ final class ChangeNotifications {
     static boolean mayNeedPerson(InfrastructureChange outline, Instant now) {
         ChangeStatus status = outline.getStatus();
         return status != null
-                && (waitsFor(status.nextActor, Actor.APPROVERS)
-                        || waitsFor(status.nextActor, Actor.PLATFORM)
+                && (ChangeProgress.of(status).waitsFor(Actor.APPROVERS, Actor.PLATFORM)
                         || awaitsMerge(status)
                         || status.obstacle == ObstacleName.PodPending
                         || isRecentFailure(status, now));
@@ -60,10 +61,9 @@ final class ChangeNotifications {
 
     /** Whether the change may soon need approval without anybody's help. Needs only the outline. */
     static boolean isBeingPlanned(InfrastructureChange outline) {
-        ChangeStatus status = outline.getStatus();
         return switch (ChangeGroup.phase(outline)) {
             case Pending, Open, Planning, AwaitingApproval ->
-                status == null || status.nextActor == null || waitsFor(status.nextActor, Actor.HOLDPOINT);
+                ChangeProgress.of(outline).isWithHoldpoint();
             case Refused,
                     Rejected,
                     Approved,
@@ -79,14 +79,9 @@ final class ChangeNotifications {
         };
     }
 
-    private static boolean waitsFor(String nextActor, Actor actor) {
-        return actor.word().equals(nextActor);
-    }
-
     /** An applied change waits for these people only until it is merged. */
     private static boolean awaitsMerge(ChangeStatus status) {
-        return status.phase == Phase.Applied
-                && (waitsFor(status.nextActor, Actor.REQUESTER) || waitsFor(status.nextActor, Actor.APPROVERS));
+        return status.phase == Phase.Applied && ChangeProgress.of(status).waitsFor(Actor.REQUESTER, Actor.APPROVERS);
     }
 
     private static boolean isRecentFailure(ChangeStatus status, Instant now) {
@@ -108,27 +103,26 @@ final class ChangeNotifications {
 
     private List<PendingNotification> find(Instant now) {
         int round = Objects.requireNonNullElse(status.round, 1);
-        String message = Objects.requireNonNullElse(status.message, "no reason is recorded");
+        ChangeProgress progress = ChangeProgress.of(status);
+        String message = progress.message().isEmpty() ? "no reason is recorded" : progress.message();
         // A split change repeats the status of its members, which are reported themselves.
         boolean split = status.members != null;
-        String ownActor = !split ? status.nextActor : status.pullRequest == null ? null : status.pullRequest.nextActor;
-        if (!split
-                && status.obstacle != null
-                && (status.obstacle == ObstacleName.PodPending || waitsFor(ownActor, Actor.PLATFORM))) {
+        boolean administrator = split ? progress.forgeNeedsAdministrator() : progress.waitsFor(Actor.PLATFORM);
+        if (!split && status.obstacle != null && (status.obstacle == ObstacleName.PodPending || administrator)) {
             add(
                     Reason.ADMINISTRATOR,
                     "administrator/" + round + "-" + ChangeGroup.phase(change) + "-" + status.obstacle,
                     message);
-        } else if (waitsFor(ownActor, Actor.PLATFORM)) {
-            if (message.startsWith("alarm: ")) {
+        } else if (administrator) {
+            if (progress.reason() == WaitReason.ALARM) {
                 add(Reason.ALARM, "alarm/" + round, message);
             } else {
                 add(Reason.ADMINISTRATOR, "administrator/" + round + "-" + ChangeGroup.phase(change), message);
             }
         }
         if (awaitsMerge(status)) {
-            add(Reason.MERGE, "merge/" + ownActor, message);
-        } else if (waitsFor(ownActor, Actor.APPROVERS)) {
+            add(Reason.MERGE, "merge/" + progress.actor().orElseThrow().word(), message);
+        } else if (!split && progress.waitsFor(Actor.APPROVERS)) {
             forApprovers(round);
         }
         if (isRecentFailure(status, now) && status.approval != null) {
@@ -142,7 +136,10 @@ final class ChangeNotifications {
 
     private void forApprovers(int round) {
         GroupMember.Progress progress = ChangeGroup.progress(change);
-        if (progress == GroupMember.Progress.UNAPPROVED
+        ChangeProgress shown = ChangeProgress.of(status);
+        if (shown.reason() == WaitReason.OTHER_APPROVER) {
+            add(Reason.APPROVAL, "other-stack/" + round, shown.message());
+        } else if (progress == GroupMember.Progress.UNAPPROVED
                 && status.approvals != null
                 && !status.approvals.endsWith("/0")) {
             add(
@@ -182,10 +179,13 @@ final class ChangeNotifications {
                 titles.apply(change),
                 Optional.ofNullable(status.tier).map(tier -> Sentences.word(tier.name())),
                 detail,
-                Optional.ofNullable(status.pullRequest).map(pull -> pull.url),
+                ChangeProgress.of(status)
+                        .cause()
+                        .url()
+                        .or(() -> Optional.ofNullable(status.pullRequest).map(pull -> pull.url)),
                 forApprovers
                         ? ApproverCommand.of(change)
-                        : ObstacleText.of(change).map(ObstacleText::command));
+                        : NextCommand.remedy(change).map(NextCommand::command));
         // An autoscaler usually finds a node within the delay.
         boolean mayPass = reason == Reason.ADMINISTRATOR
                 && (status.obstacle == null || status.obstacle == ObstacleName.PodPending);

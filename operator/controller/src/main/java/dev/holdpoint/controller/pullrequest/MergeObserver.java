@@ -8,6 +8,7 @@ import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.LazyFact;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.flow.pullrequest.MergeFlow;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Content;
@@ -145,7 +146,7 @@ final class MergeObserver {
         return rules.stream()
                 .map(UnmetRule::text)
                 .reduce((one, other) -> one + "; " + other)
-                .map(text -> new Hold(Excerpt.marked(text, MAX_RULES), next));
+                .map(text -> new Hold(Excerpt.marked(text, MAX_RULES), next, WaitReason.BRANCH_RULES));
     }
 
     /** A head that is too large has other edits. One that is missing may come back. */

@@ -48,7 +48,7 @@ public final class PullRequestMerge {
                 MergeStep.Last.class)) {
             case MergeStep.Done done -> Outcome.DONE;
             case MergeStep.Wait(var hold, var delay) ->
-                Outcome.awaits(hold.next(), hold.because(), clock.instant().plus(delay));
+                Outcome.awaits(hold, clock.instant().plus(delay));
         };
     }
 

@@ -6,6 +6,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ParentChanges;
+import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.PullRequestText;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.charset.StandardCharsets;
@@ -33,13 +34,14 @@ final class ShownState {
     /** Differs whenever the pull request may need an update. Messages about passing steps are not shown, and so do not count. */
     static String version(InfrastructureChange change, KubernetesSerialization json) {
         ChangeStatus status = change.getStatus();
+        ChangeProgress progress = ChangeProgress.of(change);
         boolean running = status != null
                 && RUNNING.contains(status.phase)
                 && status.pullRequest != null
                 && !ParentChanges.isSplit(change);
         return running
                 ? Sha256.of((describe(change, json)
-                                        + (ChangeGroup.isMember(change) ? status.message + status.nextActor : ""))
+                                        + (ChangeGroup.isMember(change) ? progress.message() + progress.actor() : ""))
                                 .getBytes(StandardCharsets.UTF_8))
                         .hex()
                 : change.getMetadata().getResourceVersion();
@@ -50,6 +52,7 @@ final class ShownState {
         ChangeStatus status = json.clone(change.getStatus());
         status.message = null;
         status.nextActor = null;
+        status.waiting = null;
         status.conditions = null;
         status.timings = null;
         // The results of an update need no further one.

@@ -9,9 +9,11 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.NameList;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.PermissionText;
 import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;
@@ -30,7 +32,8 @@ import java.util.stream.Stream;
  */
 record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> changes) {
     private static final int MAX_FINDINGS = 50;
-    private static final List<Actor> MOST_URGENT = List.of(Actor.PLATFORM, Actor.REQUESTER, Actor.APPROVERS);
+    private static final List<Actor> MOST_URGENT =
+            List.of(Actor.PLATFORM, Actor.REQUESTER, Actor.APPROVERS, Actor.HOLDPOINT);
 
     /** Whether an apply is running or has succeeded. */
     boolean hasStarted() {
@@ -121,18 +124,27 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
                 && entries.stream().allMatch(it -> it.phase == Phase.Drafted || it.phase == Phase.Refused)
                 && current.stream().allMatch(it -> it.getStatus().phase == Phase.Drafted)) {
             return new Hold(
-                    overview + ". Nobody is asked to review the draft until it is marked ready", Actor.REQUESTER);
+                    overview + ". Nobody is asked to review the draft until it is marked ready",
+                    Actor.REQUESTER,
+                    WaitReason.DRAFT);
         }
         return MOST_URGENT.stream()
                 .flatMap(actor -> current.stream()
                         .filter(it -> it.getStatus().phase != Phase.Drafted
-                                && actor.word().equals(it.getStatus().nextActor))
+                                && ChangeProgress.of(it).waitsFor(actor)
+                                && ChangeProgress.of(it).isBlocked())
                         .map(it -> new Hold(
-                                overview + ". " + ChangeGroup.stack(it) + ": " + it.getStatus().message, actor)))
+                                overview + ". " + ChangeGroup.stack(it) + ": "
+                                        + ChangeProgress.of(it).message(),
+                                actor,
+                                ChangeProgress.of(it).cause())))
                 .findFirst()
                 .orElseGet(() -> entries.stream().allMatch(it -> it.phase == Phase.Reviewed)
-                        ? new Hold(overview + ". The reviews are advice; merge and apply as usual", Actor.NOBODY)
-                        : new Hold(overview, Actor.HOLDPOINT));
+                        ? new Hold(
+                                overview + ". The reviews are advice; merge and apply as usual",
+                                Actor.NOBODY,
+                                WaitReason.NOTHING)
+                        : new Hold(overview, Actor.HOLDPOINT, WaitReason.PROGRESS));
     }
 
     /** Many stacks are only counted, which leaves room for a member's message and its command. */

@@ -22,6 +22,7 @@ import dev.holdpoint.settings.ApplyPreconditions;
 import dev.holdpoint.settings.LiftHistory;
 import dev.holdpoint.settings.SettingsReferences;
 import dev.holdpoint.settings.StagingSettings;
+import dev.holdpoint.settings.UnreadyReason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.Collection;
@@ -85,7 +86,10 @@ final class RepositorySettingsReporter {
                             .ifPresentOrElse(
                                     why -> write(
                                             stack,
-                                            Word.notInForce(inForce(stack), "nothing is applied: " + why),
+                                            Word.notInForce(
+                                                    UnreadyReason.Blocked,
+                                                    inForce(stack),
+                                                    "nothing is applied: " + why),
                                             ground),
                                     () -> judge(stack, ground));
                 }
@@ -122,6 +126,7 @@ final class RepositorySettingsReporter {
                 write(
                         object,
                         Word.notInForce(
+                                UnreadyReason.NotSigned,
                                 ground.history()
                                         .settings(
                                                 object.getKind(),
@@ -134,29 +139,36 @@ final class RepositorySettingsReporter {
     }
 
     private Word inForce(HasMetadata object, Ground ground) {
-        Optional<String> problem = switch (object) {
-            case ChangePolicy policy -> unreadable.problem(policy).map(why -> "nothing passes: " + why);
+        Optional<Long> version = Optional.of(version(object));
+        Optional<Word> problem = switch (object) {
+            case ChangePolicy policy ->
+                unreadable
+                        .problem(policy)
+                        .map(why -> Word.notInForce(UnreadyReason.Invalid, version, "nothing passes: " + why));
             case InfrastructureStack stack ->
                 missingState(stack, ground.history())
                         .or(() -> new StagingSettings(ground.history().proven())
                                 .problem(stack.getMetadata().getName(), stack.getSpec())
-                                .map(why -> "its changes wait: " + why));
+                                .map(why ->
+                                        Word.notInForce(UnreadyReason.Blocked, version, "its changes wait: " + why)));
             case HasMetadata other -> Optional.empty();
         };
-        return problem.map(why -> Word.notInForce(Optional.of(version(object)), why))
-                .orElseGet(() -> new Word(
-                        true,
-                        Optional.of(version(object)),
-                        AutoApprovalStatus.inForce(object, ground.history(), ports.rounds(), ports.clock()),
-                        List.of()));
+        return problem.orElseGet(() -> new Word(
+                Optional.empty(),
+                version,
+                AutoApprovalStatus.inForce(object, ground.history(), ports.rounds(), ports.clock()),
+                List.of()));
     }
 
     /** A stack becomes Ready only when its StackState exists. After that, its changes report a lost one. */
-    private Optional<String> missingState(InfrastructureStack stack, History history) {
+    private Optional<Word> missingState(InfrastructureStack stack, History history) {
         String name = stack.getMetadata().getName();
         return wasReady(stack) || lister.find(StackState.class, name).isPresent()
                 ? Optional.empty()
-                : Optional.of(MissingState.why(name, history));
+                : Optional.of(Word.notInForce(
+                        MissingState.mayBeCreated(name, history) ? UnreadyReason.NoStateYet : UnreadyReason.StateLost,
+                        Optional.of(version(stack)),
+                        MissingState.why(name, history)));
     }
 
     private static boolean wasReady(InfrastructureStack stack) {

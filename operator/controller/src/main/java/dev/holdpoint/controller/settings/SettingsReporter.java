@@ -23,6 +23,7 @@ import dev.holdpoint.settings.ApplyPreconditions;
 import dev.holdpoint.settings.RosterFloor;
 import dev.holdpoint.settings.SettingsVerifier;
 import dev.holdpoint.settings.StoppedRepository;
+import dev.holdpoint.settings.UnreadyReason;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,7 +70,10 @@ public final class SettingsReporter {
                 .ifPresent(why -> writer.write(
                         stack,
                         SettingsStatus::new,
-                        Word.notInForce(RepositorySettingsReporter.inForce(stack), "nothing is applied: " + why)
+                        Word.notInForce(
+                                        UnreadyReason.Blocked,
+                                        RepositorySettingsReporter.inForce(stack),
+                                        "nothing is applied: " + why)
                                 .and(installation))));
         Map<ChangeRepository, History> histories = histories();
         List<ApproverRoster> rosters = ports.settings().rosters();
@@ -92,7 +96,8 @@ public final class SettingsReporter {
                     writer.write(
                             ledger.getKey(),
                             SettingsStatus::new,
-                            Word.notInForce(Optional.empty(), "its ledger is not opened: " + why));
+                            Word.notInForce(
+                                    UnreadyReason.NotSigned, Optional.empty(), "its ledger is not opened: " + why));
                 case SettingsVerifier.Finding.Missing<Roster> missing -> {}
             }
             // A new repository's ledger does not know the roster yet; that takes nothing from it.
@@ -142,6 +147,7 @@ public final class SettingsReporter {
                         repository,
                         SettingsStatus::new,
                         Word.notInForce(
+                                e instanceof LedgerStopped ? UnreadyReason.LedgerStopped : UnreadyReason.Unreadable,
                                 version,
                                 e instanceof LedgerStopped stopped
                                         ? StoppedRepository.message(stopped.fault(), LedgerHeads.newest(lister, name))
@@ -183,12 +189,19 @@ public final class SettingsReporter {
                 writer.write(
                         object,
                         SettingsStatus::new,
-                        Word.notInForce(Optional.of(floor.version()).filter(version -> version > 0), why));
+                        Word.notInForce(
+                                UnreadyReason.NotSigned,
+                                Optional.of(floor.version()).filter(version -> version > 0),
+                                why));
             case SettingsVerifier.Finding.InForce<Roster>(var roster) ->
                 writer.write(
                         object,
                         SettingsStatus::new,
-                        new Word(true, Optional.of(roster.version()), remarks(roster), humansUnproven(roster)));
+                        new Word(
+                                Optional.empty(),
+                                Optional.of(roster.version()),
+                                remarks(roster),
+                                humansUnproven(roster)));
         }
     }
 

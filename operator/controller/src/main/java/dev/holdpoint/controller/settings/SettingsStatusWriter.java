@@ -6,6 +6,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.settings.StoppedRepository;
+import dev.holdpoint.settings.UnreadyReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -38,26 +39,31 @@ final class SettingsStatusWriter {
     /**
      * What is said of one object.
      *
-     * @param inForce whether what is written there now counts
+     * @param unready empty if the object is in force as it is now
      * @param version the one that counts, if any ever did
      */
-    record Word(boolean inForce, Optional<Long> version, String message, List<ChangeConditions.Said> besides) {
-        static Word notInForce(Optional<Long> version, String message) {
-            return new Word(false, version, message, List.of());
+    record Word(
+            Optional<UnreadyReason> unready,
+            Optional<Long> version,
+            String message,
+            List<ChangeConditions.Said> besides) {
+        static Word notInForce(UnreadyReason reason, Optional<Long> version, String message) {
+            return new Word(Optional.of(reason), version, message, List.of());
         }
 
         Word and(List<ChangeConditions.Said> more) {
             return new Word(
-                    inForce,
+                    unready,
                     version,
                     message,
                     Stream.concat(besides.stream(), more.stream()).toList());
         }
 
         private List<ChangeConditions.Said> conditions(String message) {
+            boolean inForce = unready.isEmpty();
             String reason = inForce
                     ? "InForce"
-                    : StoppedRepository.isStopped(message) ? StoppedRepository.REASON : "NotInForce";
+                    : unready.get() == UnreadyReason.LedgerStopped ? StoppedRepository.REASON : "NotInForce";
             return Stream.concat(
                             besides.stream(),
                             Stream.of(
@@ -109,15 +115,18 @@ final class SettingsStatusWriter {
         List<Condition> after = Stream.concat(own.stream(), before.stream().filter(it -> isOfOtherTask(it, own)))
                 .toList();
         Long version = word.version().orElse(null);
+        String reason = word.unready().map(UnreadyReason::name).orElse(null);
         boolean news = more.test(status);
         if (!news
                 && after.equals(before)
                 && Objects.equals(status.inForce, version)
+                && Objects.equals(status.reason, reason)
                 && message.equals(status.message)) {
             return;
         }
         status.inForce = version;
         status.message = message;
+        status.reason = reason;
         status.observedGeneration = generation;
         status.conditions = after;
         CustomResource<?, S> copy = json.clone(object);

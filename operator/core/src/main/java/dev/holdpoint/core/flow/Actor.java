@@ -1,5 +1,8 @@
 package dev.holdpoint.core.flow;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Who must act next; shown in every status. */
 public enum Actor {
     REQUESTER("requester"),
@@ -17,5 +20,9 @@ public enum Actor {
     /** The word that people read. */
     public String word() {
         return word;
+    }
+
+    public static Optional<Actor> named(String word) {
+        return Stream.of(values()).filter(it -> it.word.equals(word)).findFirst();
     }
 }

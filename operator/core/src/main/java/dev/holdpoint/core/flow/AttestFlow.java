@@ -37,7 +37,8 @@ public final class AttestFlow {
 
     private static FlowDecision<AttestStep> refused(AttestSnapshot seen) {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return waits("refused, and cannot be recorded: " + not.why(), Actor.PLATFORM);
+            return waits("refused, and cannot be recorded: " + not.why(), Actor.PLATFORM)
+                    .on(WaitReason.SETTINGS);
         }
         return seen.unrecordedRefusal()
                 ? decision(new AttestStep.RecordRefusal(), "refused; recorded in the ledger", Actor.HOLDPOINT)
@@ -47,7 +48,7 @@ public final class AttestFlow {
     /** A rejected round is still counted: whoever overrules it signs the same template. */
     private static FlowDecision<AttestStep> attested(AttestSnapshot seen) {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return waits(not.why(), Actor.PLATFORM);
+            return waits(not.why(), Actor.PLATFORM).on(WaitReason.SETTINGS);
         }
         if (seen.mode() == StackMode.OBSERVE) {
             return waits(OBSERVES, Actor.HOLDPOINT);
@@ -83,10 +84,16 @@ public final class AttestFlow {
                         ? waits(
                                 ReplanTurn.message(false) + ". An approval of it is kept if the effects stay the same",
                                 Actor.APPROVERS)
-                        : waits(ReplanTurn.message(false) + ". Approve the new plan then", Actor.HOLDPOINT);
-            case BallotView.Granted granted -> waits(ReplanTurn.message(true), Actor.HOLDPOINT);
-            case BallotView.Covered covered -> waits(ReplanTurn.message(true), Actor.HOLDPOINT);
+                        : waits(ReplanTurn.message(false) + ". Approve the new plan then", Actor.HOLDPOINT)
+                                .on(WaitReason.OUTDATED_PLAN);
+            case BallotView.Granted granted -> inLine(seen);
+            case BallotView.Covered covered -> inLine(seen);
         };
+    }
+
+    private static FlowDecision<AttestStep> inLine(AttestSnapshot seen) {
+        return waits(ReplanTurn.message(true), Actor.HOLDPOINT)
+                .on(ReplanTurn.cause(true, seen.others().ahead()));
     }
 
     private static FlowDecision<AttestStep> recordVotes() {
@@ -102,7 +109,8 @@ public final class AttestFlow {
         String what =
                 saw + "; do not vote on it, withdraw the change, and find out who else can use the operator's key or"
                         + " account";
-        return decision(new AttestStep.Alarm(what), "alarm: " + what, Actor.PLATFORM);
+        return decision(new AttestStep.Alarm(what), "alarm: " + what, Actor.PLATFORM)
+                .on(WaitReason.ALARM);
     }
 
     /** A reject is not undone by deleting what was rejected, so no new round begins then. */
@@ -123,6 +131,7 @@ public final class AttestFlow {
             case Run.Queued queued ->
                 queued.waiting(
                         new AttestStep.Wait(),
+                        WaitReason.RENDER_POD,
                         "the attestor's render run",
                         "the attestor is rendering the plan to verify the review");
             case Run.Running running ->
@@ -157,10 +166,11 @@ public final class AttestFlow {
 
     private static FlowDecision<AttestStep> denied(AttestSnapshot seen, BallotView.Denied denied) {
         if (seen.stage() != FlowPhase.REJECTED) {
-            return decision(new AttestStep.MarkRejected(), "rejected by " + denied.by(), Actor.REQUESTER);
+            return decision(new AttestStep.MarkRejected(), "rejected by " + denied.by(), Actor.REQUESTER)
+                    .on(WaitReason.REJECTION);
         }
         return denied.overruledBy().isEmpty()
-                ? waits("rejected by " + denied.by(), Actor.REQUESTER)
+                ? waits("rejected by " + denied.by(), Actor.REQUESTER).on(WaitReason.REJECTION)
                 : decision(
                         new AttestStep.MarkOverruled(),
                         "rejected by " + denied.by() + ", overruled by " + denied.overruledBy()
@@ -181,25 +191,32 @@ public final class AttestFlow {
                             ? Optional.empty()
                             : seen.others().ahead().get();
             return ahead.map(first -> decision(
-                            new AttestStep.AwaitLine(),
-                            "approved, and in line: " + first + " goes first",
-                            Actor.HOLDPOINT))
-                    .or(() -> group.map(hold -> waits(hold.because(), hold.next())))
+                                    new AttestStep.AwaitLine(),
+                                    "approved, and in line: " + first + " goes first",
+                                    Actor.HOLDPOINT)
+                            .on(WaitReason.LINE.cause().behind(first)))
+                    .or(() -> group.map(hold -> hold.decision(new AttestStep.Wait())))
                     .orElseGet(() -> decision(
-                            new AttestStep.NumberOrder(),
-                            why + "; recording the apply order in the ledger",
-                            Actor.HOLDPOINT));
+                                    new AttestStep.NumberOrder(),
+                                    why + "; recording the apply order in the ledger",
+                                    Actor.HOLDPOINT)
+                            .on(WaitReason.ORDER));
         }
         if (!seen.granted()) {
             return decision(
-                    new AttestStep.WriteGrant(order.get()), why + "; granting permission to apply", Actor.HOLDPOINT);
+                            new AttestStep.WriteGrant(order.get()),
+                            why + "; granting permission to apply",
+                            Actor.HOLDPOINT)
+                    .on(WaitReason.ORDER);
         }
-        return decision(new AttestStep.MarkApproved(order.get()), why + " as order " + order.get(), Actor.HOLDPOINT);
+        return decision(new AttestStep.MarkApproved(order.get()), why + " as order " + order.get(), Actor.HOLDPOINT)
+                .on(WaitReason.ORDER);
     }
 
     private static FlowDecision<AttestStep> ended(AttestSnapshot seen) {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return waits("ended, and cannot be recorded: " + not.why(), Actor.PLATFORM);
+            return waits("ended, and cannot be recorded: " + not.why(), Actor.PLATFORM)
+                    .on(WaitReason.SETTINGS);
         }
         if (seen.apply() instanceof ApplyRun.Finished finished) {
             return OrderFlow.remove(finished);

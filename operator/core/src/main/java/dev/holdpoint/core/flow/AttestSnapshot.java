@@ -40,7 +40,7 @@ public record AttestSnapshot(
         Basis basis,
         int unrecorded,
         BallotView ballot,
-        Optional<String> heldBack,
+        Optional<Hold> heldBack,
         Optional<Long> order,
         boolean granted,
         ApplyRun apply,

@@ -26,12 +26,13 @@ final class DraftFlow {
             return Flow.newRound(seen, because, Actor.REQUESTER);
         }
         return Flow.decision(
-                new Step.Wait(),
-                because
-                        + (isOutdated(seen)
-                                ? ". Its plan is out of date, and is made again when the draft is revised or marked ready"
-                                : ""),
-                Actor.REQUESTER);
+                        new Step.Wait(),
+                        because
+                                + (isOutdated(seen)
+                                        ? ". Its plan is out of date, and is made again when the draft is revised or marked ready"
+                                        : ""),
+                        Actor.REQUESTER)
+                .on(seen.stage() == FlowPhase.DRAFTED ? WaitReason.DRAFT : WaitReason.REVISION);
     }
 
     private static boolean isOutdated(ControllerSnapshot seen) {

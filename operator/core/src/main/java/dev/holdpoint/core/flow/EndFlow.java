@@ -11,7 +11,8 @@ final class EndFlow {
             return ended(seen);
         }
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return new FlowDecision<>(new Step.Wait(), "applied, and cannot be merged: " + not.why(), Actor.PLATFORM);
+            return Flow.decision(new Step.Wait(), "applied, and cannot be merged: " + not.why(), Actor.PLATFORM)
+                    .on(WaitReason.SETTINGS);
         }
         if (!seen.merged() && seen.predatesGap()) {
             return new FlowDecision<>(
@@ -24,7 +25,8 @@ final class EndFlow {
                     .get()
                     .beforeMerge(now)
                     .map(hold -> hold.<Step>decision(new Step.AwaitGroup()))
-                    .orElseGet(() -> Flow.decision(new Step.Merge(), "applied; merging the edits", Actor.HOLDPOINT));
+                    .orElseGet(() -> Flow.decision(new Step.Merge(), "applied; merging the edits", Actor.HOLDPOINT)
+                            .on(WaitReason.MERGE));
         }
         return ended(seen);
     }

@@ -28,7 +28,9 @@ public final class Flow {
             case NEW ->
                 switch (seen.turn()) {
                     case QueueTurn.Outside outside -> joinQueue();
-                    case QueueTurn.Waiting waiting -> decision(new Step.Accept(), waiting.message(), Actor.HOLDPOINT);
+                    case QueueTurn.Waiting waiting ->
+                        decision(new Step.Accept(), waiting.message(), Actor.HOLDPOINT)
+                                .on(WaitReason.PLAN_QUEUE);
                     case QueueTurn.Granted granted -> decision(new Step.Accept(), "accepted", Actor.HOLDPOINT);
                 };
             case PENDING -> early(seen, now, Flow::pending);
@@ -82,7 +84,8 @@ public final class Flow {
         }
         return switch (seen.settings()) {
             case SettingsStanding.InForce in -> inTurn(seen, otherwise.apply(seen));
-            case SettingsStanding.NotInForce not -> decision(new Step.Wait(), not.why(), not.next());
+            case SettingsStanding.NotInForce not ->
+                decision(new Step.Wait(), not.why(), not.next()).on(WaitReason.SETTINGS);
         };
     }
 
@@ -109,7 +112,9 @@ public final class Flow {
         }
         return switch (seen.turn()) {
             case QueueTurn.Outside outside -> joinQueue();
-            case QueueTurn.Waiting waiting -> decision(new Step.AwaitTurn(), waiting.message(), Actor.HOLDPOINT);
+            case QueueTurn.Waiting waiting ->
+                decision(new Step.AwaitTurn(), waiting.message(), Actor.HOLDPOINT)
+                        .on(WaitReason.PLAN_QUEUE);
             case QueueTurn.Granted granted -> decision;
         };
     }
@@ -205,7 +210,10 @@ public final class Flow {
         String message = ReplanTurn.message(seen.replan().inLine());
         return who == Actor.REQUESTER
                 ? decision(new Step.AwaitLine(), otherwise + "; " + message, who)
-                : decision(new Step.AwaitLine(), message, Actor.HOLDPOINT);
+                        .on(seen.stage() == FlowPhase.REJECTED ? WaitReason.REJECTION : WaitReason.REVISION)
+                : decision(new Step.AwaitLine(), message, Actor.HOLDPOINT)
+                        .on(ReplanTurn.cause(
+                                seen.replan().inLine(), seen.replan().ahead()));
     }
 
     /** A round ends when its inputs, its settings or its state change, and only then. */
@@ -272,9 +280,10 @@ public final class Flow {
             case QueuePosition.Clear clear
             when seen.pullRequestUnread() ->
                 decision(
-                        new Step.AwaitPullRequest(),
-                        "approved; the apply waits until the pull request can be read",
-                        Actor.HOLDPOINT);
+                                new Step.AwaitPullRequest(),
+                                "approved; the apply waits until the pull request can be read",
+                                Actor.HOLDPOINT)
+                        .on(WaitReason.OUTAGE);
             case QueuePosition.Clear clear ->
                 decision(new Step.StartApply(), "approved; starting the apply run", Actor.HOLDPOINT);
             case QueuePosition.Busy busy -> busy.waiting("");

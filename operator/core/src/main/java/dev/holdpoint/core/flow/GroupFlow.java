@@ -93,7 +93,8 @@ public record GroupFlow(List<GroupMember> members) {
         if (hasStarted() && own.filter(it -> it.progress() == Progress.STOPPED).isPresent()) {
             return Optional.of(new Hold(
                     "approved, and not applied: the pull request's applies were stopped; plan it again to continue",
-                    Actor.REQUESTER));
+                    Actor.REQUESTER,
+                    WaitReason.GROUP));
         }
         List<GroupMember> unready = unready(stack);
         if (!unready.isEmpty()) {
@@ -202,7 +203,8 @@ public record GroupFlow(List<GroupMember> members) {
                 Stream.of(Actor.REQUESTER, Actor.APPROVERS)
                         .filter(actors::contains)
                         .findFirst()
-                        .orElse(Actor.HOLDPOINT));
+                        .orElse(Actor.HOLDPOINT),
+                WaitReason.GROUP);
     }
 
     private static Actor actor(Progress progress) {

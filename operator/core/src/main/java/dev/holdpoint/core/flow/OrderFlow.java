@@ -13,7 +13,10 @@ final class OrderFlow {
 
     static FlowDecision<AttestStep> approved(AttestSnapshot seen) {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return orStop(seen, waits("approved, but its progress cannot be read: " + not.why(), Actor.PLATFORM));
+            return orStop(
+                    seen,
+                    waits("approved, but its progress cannot be read: " + not.why(), Actor.PLATFORM)
+                            .on(WaitReason.SETTINGS));
         }
         if (isOrderLost(seen)) {
             return orderLost();
@@ -74,7 +77,7 @@ final class OrderFlow {
             return waits(AttestFlow.OBSERVES, Actor.HOLDPOINT);
         }
         if (waiting && seen.heldBack().isPresent()) {
-            return waits(seen.heldBack().get(), Actor.PLATFORM);
+            return seen.heldBack().get().decision(new AttestStep.Wait());
         }
         return switch (seen.apply()) {
             case ApplyRun.Unreachable unreachable -> unreachable(unreachable);
@@ -138,14 +141,19 @@ final class OrderFlow {
         String queued = "approved, and queued: the apply pod waits for room in the cluster";
         String unstarted = "the apply pod cannot start yet: " + starting.why() + "; given up at " + starting.until();
         return switch (starting.placement()) {
-            case NO_ROOM -> waits(queued, Actor.HOLDPOINT);
+            case NO_ROOM -> waits(queued, Actor.HOLDPOINT).on(WaitReason.CAPACITY);
             case LONG_WITHOUT_ROOM ->
-                waits(queued + ": " + starting.why(), Actor.PLATFORM).with(RunObstacle.POD_PENDING);
-            case DENIED -> waits(unstarted, Actor.PLATFORM).with(RunObstacle.POD_DENIED);
+                waits(queued + ": " + starting.why(), Actor.PLATFORM)
+                        .with(RunObstacle.POD_PENDING)
+                        .on(WaitReason.CAPACITY);
+            case DENIED ->
+                waits(unstarted, Actor.PLATFORM).on(WaitReason.APPLY_POD).with(RunObstacle.POD_DENIED);
             case ON_NODE, NO_NODE ->
                 starting.why().isEmpty()
                         ? waits("starting the apply pod", Actor.HOLDPOINT)
-                        : waits(unstarted, Actor.PLATFORM).with(RunObstacle.POD_PENDING);
+                        : waits(unstarted, Actor.PLATFORM)
+                                .on(WaitReason.APPLY_POD)
+                                .with(RunObstacle.POD_PENDING);
         };
     }
 
@@ -171,12 +179,14 @@ final class OrderFlow {
                                 + idle.podUid()
                                 + " in holdpoint-runs-apply, whose sidecar logs the cause",
                         Actor.PLATFORM)
-                .with(RunObstacle.OVERDUE);
+                .with(RunObstacle.OVERDUE)
+                .on(WaitReason.APPLY_POD);
     }
 
     private static FlowDecision<AttestStep> unreachable(ApplyRun.Unreachable run) {
         return waits("the apply pod has the state lock, and " + run.why(), Actor.PLATFORM)
-                .with(RunObstacle.NODE_LOST);
+                .with(RunObstacle.NODE_LOST)
+                .on(WaitReason.APPLY_POD);
     }
 
     private static FlowDecision<AttestStep> leaving(ApplyRun.Leaving leaving) {
@@ -185,7 +195,8 @@ final class OrderFlow {
                             "the apply pod was lost: " + leaving.lost().get() + ". The stack stays locked until "
                                     + leaving.until() + ", when the pod's cloud credentials have expired",
                             Actor.PLATFORM)
-                    .with(RunObstacle.POD_LOST);
+                    .with(RunObstacle.POD_LOST)
+                    .on(WaitReason.APPLY_POD);
         }
         return waits(
                 "the apply pod is gone; its credentials lapse at " + leaving.until()
@@ -198,7 +209,8 @@ final class OrderFlow {
                         "the apply run holds the lock since " + overdue.since() + ", longer than the "
                                 + overdue.limitSeconds() + " s that an apply of this stack may take",
                         Actor.PLATFORM)
-                .with(RunObstacle.OVERDUE);
+                .with(RunObstacle.OVERDUE)
+                .on(WaitReason.APPLY_POD);
     }
 
     private static FlowDecision<AttestStep> intent(AttestSnapshot seen, long order, String podUid) {
@@ -228,7 +240,10 @@ final class OrderFlow {
 
     static FlowDecision<AttestStep> applying(AttestSnapshot seen) {
         if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return orStop(seen, waits("applying, but its progress cannot be read: " + not.why(), Actor.PLATFORM));
+            return orStop(
+                    seen,
+                    waits("applying, but its progress cannot be read: " + not.why(), Actor.PLATFORM)
+                            .on(WaitReason.SETTINGS));
         }
         return isOrderLost(seen) ? orderLost() : orStop(seen, underLock(seen));
     }
@@ -290,7 +305,8 @@ final class OrderFlow {
                                 stop.words()
                                         + "; the engine starts nothing new, ends its current operations and stores the state",
                                 Actor.HOLDPOINT)
-                        .with(RunObstacle.STOPPING);
+                        .with(RunObstacle.STOPPING)
+                        .on(WaitReason.APPLY_POD);
     }
 
     static FlowDecision<AttestStep> free(ApplyRun.Gone gone) {

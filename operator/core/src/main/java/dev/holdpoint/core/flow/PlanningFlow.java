@@ -73,7 +73,7 @@ final class PlanningFlow {
             case Run.Delivered delivered -> rendering(seen);
             case Run.NotStarted not ->
                 behind(seen, decision(new Step.StartPlan(not.nextAttempt()), "starting the plan run", Actor.HOLDPOINT));
-            case Run.Queued queued -> queued("the plan run", queued);
+            case Run.Queued queued -> queued("the plan run", WaitReason.PLAN_POD, queued);
             case Run.Running running -> beside(seen);
             case Run.Rejected rejected -> refuseWith(rejected.diagnostics(), corrected(seen));
             case Run.Vanished vanished ->
@@ -105,24 +105,27 @@ final class PlanningFlow {
                         .orElse(plan);
             case ImportStatus.Running(var change) ->
                 decision(
-                        new Step.Wait(),
-                        "planned as soon as " + change + " has imported the stack's state",
-                        Actor.HOLDPOINT);
+                                new Step.Wait(),
+                                "planned as soon as " + change + " has imported the stack's state",
+                                Actor.HOLDPOINT)
+                        .on(WaitReason.STATE_IMPORT.cause().behind(change));
             case ImportStatus.Waiting(var change) ->
                 decision(
-                        new Step.Wait(),
-                        "planned as soon as the stack's state is imported. The import waits for a person; see `holdpoint status "
-                                + change + "`",
-                        Actor.PLATFORM);
+                                new Step.Wait(),
+                                "planned as soon as the stack's state is imported. The import waits for a person; see `holdpoint status "
+                                        + change + "`",
+                                Actor.PLATFORM)
+                        .on(WaitReason.STATE_IMPORT.cause().behind(change));
             case ImportStatus.Missing(var stack, var location, var command) ->
                 decision(
-                        new Step.Wait(),
-                        "not planned yet: the state of " + stack + " (" + location
-                                + ") is not imported, so a plan would create its resources again."
-                                + " A person imports it from the repository's root with `" + command
-                                + "`, and this change is then planned automatically."
-                                + " If that state is empty, remove spec.existingState from the stack's settings and sign them again.",
-                        Actor.PLATFORM);
+                                new Step.Wait(),
+                                "not planned yet: the state of " + stack + " (" + location
+                                        + ") is not imported, so a plan would create its resources again."
+                                        + " A person imports it from the repository's root with `" + command
+                                        + "`, and this change is then planned automatically."
+                                        + " If that state is empty, remove spec.existingState from the stack's settings and sign them again.",
+                                Actor.PLATFORM)
+                        .on(WaitReason.STATE_IMPORT.cause().endedBy(command));
         };
     }
 
@@ -143,7 +146,7 @@ final class PlanningFlow {
             case Run.Delivered delivered -> previewing(seen);
             case Run.NotStarted not ->
                 decision(new Step.StartRender(not.nextAttempt()), "starting the render run", Actor.HOLDPOINT);
-            case Run.Queued queued -> queued("the render run", queued);
+            case Run.Queued queued -> queued("the render run", WaitReason.RENDER_POD, queued);
             case Run.Running running -> decision(new Step.Wait(), "the render run is in progress", Actor.HOLDPOINT);
             case Run.Rejected rejected -> refuseWith(rejected.diagnostics(), corrected(seen));
             case Run.Vanished vanished ->
@@ -153,8 +156,8 @@ final class PlanningFlow {
         };
     }
 
-    private static FlowDecision<Step> queued(String what, Run.Queued run) {
-        return run.waiting(new Step.Wait(), what, "starting " + what);
+    private static FlowDecision<Step> queued(String what, WaitReason pod, Run.Queued run) {
+        return run.waiting(new Step.Wait(), pod, what, "starting " + what);
     }
 
     private static FlowDecision<Step> resting(String what, Run.Resting run) {
@@ -183,12 +186,13 @@ final class PlanningFlow {
                             "publishing the review",
                             Actor.HOLDPOINT)
                     : decision(
-                            new Step.AwaitGroup(),
-                            "planned; the review follows the plans of "
-                                    + (unplanned.size() > GroupFlow.MOST_NAMED
-                                            ? "the other stacks"
-                                            : String.join(", ", unplanned)),
-                            Actor.HOLDPOINT);
+                                    new Step.AwaitGroup(),
+                                    "planned; the review follows the plans of "
+                                            + (unplanned.size() > GroupFlow.MOST_NAMED
+                                                    ? "the other stacks"
+                                                    : String.join(", ", unplanned)),
+                                    Actor.HOLDPOINT)
+                            .on(WaitReason.GROUP);
         }
         return switch (seen.judgement()) {
             case Judgement.None none -> decision(new Step.Wait(), "the plan has no verdict yet", Actor.HOLDPOINT);
@@ -200,7 +204,8 @@ final class PlanningFlow {
             case Judgement.HeldElsewhere held -> refuse(held.findings());
             case Judgement.Asks asks
             when seen.draft() == DraftState.DRAFT ->
-                decision(new Step.MarkDrafted(), DraftFlow.DRAFTED, Actor.REQUESTER);
+                decision(new Step.MarkDrafted(), DraftFlow.DRAFTED, Actor.REQUESTER)
+                        .on(WaitReason.DRAFT);
             case Judgement.Asks asks
             when seen.mode() == StackMode.OBSERVE ->
                 decision(new Step.MarkReviewed(), ObserveFlow.REVIEWED, Actor.NOBODY);

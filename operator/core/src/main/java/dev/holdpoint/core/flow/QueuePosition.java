@@ -5,25 +5,14 @@ public sealed interface QueuePosition {
     /** Free, and this change is in front. */
     record Clear() implements QueuePosition {}
 
-    /** Somebody else holds the lock, or an earlier order is not merged yet, or stands before this one. */
-    record Busy(String why, Cause cause) implements QueuePosition {
-        /** What a person could do about it differs. */
-        public enum Cause {
-            ORDER,
-            LOCK,
-            PAUSE,
-            CAPACITY,
-            CALENDAR
-        }
-
-        public Busy(String why) {
-            this(why, Cause.ORDER);
-        }
+    /** Another change has the lock, is not merged yet or has an earlier order, or no apply may start now. */
+    record Busy(String why, WaitCause cause) implements QueuePosition {
 
         FlowDecision<Step> waiting(String prefix) {
-            FlowDecision<Step> decision = new FlowDecision<>(
-                    new Step.Wait(), prefix + why, cause == Cause.PAUSE ? Actor.PLATFORM : Actor.HOLDPOINT);
-            return cause == Cause.LOCK ? decision.with(RunObstacle.LOCK_HELD) : decision;
+            FlowDecision<Step> decision = new Hold(
+                            prefix + why, cause.reason() == WaitReason.PAUSE ? Actor.PLATFORM : Actor.HOLDPOINT, cause)
+                    .decision(new Step.Wait());
+            return cause.reason() == WaitReason.LOCK ? decision.with(RunObstacle.LOCK_HELD) : decision;
         }
     }
 }

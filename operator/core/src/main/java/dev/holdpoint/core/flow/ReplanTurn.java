@@ -35,4 +35,9 @@ public record ReplanTurn(
                 : "the plan is outdated, and is made again after the stack's approved changes, or in "
                         + LONGEST_WAIT.toMinutes() + " minutes";
     }
+
+    /** Only a change in the line is woken when the first one leaves, so only it names that change. */
+    static WaitCause cause(boolean approved, LazyFact<Optional<String>> ahead) {
+        return approved ? WaitReason.LINE.cause().behind(ahead.get()) : WaitReason.OUTDATED_PLAN.cause();
+    }
 }

@@ -21,15 +21,17 @@ public sealed interface Run {
         }
 
         /** @param starting the message until the cluster has looked for a node: most runs find one in a moment */
-        <S> FlowDecision<S> waiting(S wait, String run, String starting) {
+        <S> FlowDecision<S> waiting(S wait, WaitReason pod, String run, String starting) {
             if (denied) {
                 return new FlowDecision<>(wait, "the pod of " + run + " is denied: " + why, Actor.PLATFORM)
-                        .with(RunObstacle.POD_DENIED);
+                        .with(RunObstacle.POD_DENIED)
+                        .on(pod);
             }
             return why.isEmpty()
                     ? new FlowDecision<>(wait, starting, Actor.HOLDPOINT)
                     : new FlowDecision<>(wait, run + " waits for a node: " + why, Actor.HOLDPOINT)
-                            .with(RunObstacle.POD_PENDING);
+                            .with(RunObstacle.POD_PENDING)
+                            .on(pod);
         }
     }
 

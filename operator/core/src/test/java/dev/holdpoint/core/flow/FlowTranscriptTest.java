@@ -65,6 +65,10 @@ class FlowTranscriptTest {
     private static String show(FlowDecision<?> decision) {
         String step = decision.step().toString().replaceFirst("^(\\w+)\\[\\]$", "$1");
         return step + " | " + decision.because() + " | " + decision.next().word()
-                + decision.obstacle().map(it -> " | " + it).orElse("");
+                + decision.obstacle().map(it -> " | " + it).orElse("")
+                + (decision.cause().reason() == WaitReason.of(decision.next())
+                        ? ""
+                        : " | for " + decision.cause().reason().word())
+                + decision.cause().blocker().map(it -> " behind " + it).orElse("");
     }
 }

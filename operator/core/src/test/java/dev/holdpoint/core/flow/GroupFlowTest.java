@@ -44,7 +44,8 @@ class GroupFlowTest {
         assertThat(group(APPROVED, UNAPPROVED, APPROVED).beforeOrder("network"))
                 .contains(new Hold(
                         "approved; no stack is applied until all are approved: dns (waiting for approval)",
-                        Actor.APPROVERS));
+                        Actor.APPROVERS,
+                        WaitReason.GROUP));
         for (Progress dns : List.of(PLANNING, STOPPED, UNPLANNABLE)) {
             assertThat(group(APPROVED, dns, APPROVED).beforeOrder("network"))
                     .as("%s", dns)

@@ -130,7 +130,8 @@ record PullRequestFacts(Map<String, String> facts) {
                 lazy("outdated"),
                 lazy("reviewed"),
                 lazy("refused"),
-                new LazyFact<>(() -> text("unmet").map(why -> new Hold(why, value("actor", Actor.HOLDPOINT)))));
+                new LazyFact<>(() -> text("unmet")
+                        .map(why -> new Hold(why, value("actor", Actor.HOLDPOINT), WaitReason.BRANCH_RULES))));
         return new MergeSnapshot(
                 value("method", MergeSnapshot.Method.PULL_REQUEST),
                 Duration.ofSeconds(Long.parseLong(text("waited").orElse("0"))),

@@ -12,6 +12,7 @@ import dev.holdpoint.core.flow.pullrequest.PullRequestStep;
 import dev.holdpoint.core.flow.pullrequest.Replies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -87,8 +88,7 @@ class PullRequestTranscriptTest {
                     Replies.run(
                             (Replies<S> steps) -> flow.apply(facts, steps),
                             (S step) -> {
-                                taken.add(
-                                        step.toString().replaceAll("\\w+=", "").replace("[]", ""));
+                                taken.add(show(step).replaceAll("\\w+=", "").replace("[]", ""));
                                 return facts.reply(step.toString().replaceFirst("\\[.*", ""));
                             },
                             last);
@@ -105,5 +105,16 @@ class PullRequestTranscriptTest {
         return type.isSealed()
                 ? Stream.of(type.getPermittedSubclasses()).flatMap(PullRequestTranscriptTest::names)
                 : Stream.of(type.getSimpleName());
+    }
+
+    /** Every wait of a merge has the same reason, and links to the extra pull request that its message names. */
+    private static String show(Object step) {
+        if (!(step instanceof MergeStep.Wait wait)) {
+            return step.toString();
+        }
+        Hold hold = wait.hold();
+        assertThat(hold.cause())
+                .isEqualTo(WaitReason.MERGE.cause().at(Optional.of("/pull/8").filter(hold.because()::contains)));
+        return step.toString().replace(", cause=" + hold.cause(), "");
     }
 }

@@ -76,7 +76,9 @@ final class Transcript {
                 f.getOrDefault("lane", "clear").equals("clear")
                         ? new QueuePosition.Clear()
                         : new QueuePosition.Busy(
-                                f.get("lane"), QueuePosition.Busy.Cause.valueOf(f.getOrDefault("cause", "ORDER"))),
+                                f.get("lane"),
+                                WaitReason.valueOf(f.getOrDefault("cause", "OTHER_CHANGE"))
+                                        .cause()),
                 new ImportStatus.NotNeeded(),
                 apply(f.getOrDefault("apply", "none")),
                 f.getOrDefault("merged", "no").equals("yes"),
@@ -89,9 +91,11 @@ final class Transcript {
                 new SplitView(
                         "yes".equals(f.get("split")),
                         Optional.ofNullable(f.get("outcome")),
-                        new LazyFact<>(() -> expensive(f, "members").map(why -> new Hold(why, Actor.APPROVERS)))),
+                        new LazyFact<>(() -> expensive(f, "members")
+                                .map(why -> new Hold(why, Actor.APPROVERS, WaitReason.APPROVALS)))),
                 new LazyFact<>(() -> group(f)),
-                new LazyFact<>(() -> expensive(f, "permission").map(why -> new Hold(why, Actor.APPROVERS))),
+                new LazyFact<>(() ->
+                        expensive(f, "permission").map(why -> new Hold(why, Actor.APPROVERS, WaitReason.PERMISSION))),
                 new LazyFact<>(() -> expensive(f, "unplanned").stream().toList()),
                 switch (f.getOrDefault("position", "no")) {
                     case "no" -> new QueueTurn.Granted();
@@ -119,7 +123,9 @@ final class Transcript {
                 basis(f),
                 Integer.parseInt(f.getOrDefault("unrecorded", "0")),
                 ballot(f.getOrDefault("ballot", "0/2")),
-                Optional.ofNullable(f.get("held")).filter(why -> !why.equals("no")),
+                Optional.ofNullable(f.get("held"))
+                        .filter(why -> !why.equals("no"))
+                        .map(why -> new Hold(why, Actor.PLATFORM, WaitReason.PAUSE)),
                 Optional.ofNullable(f.get("order")).map(Long::valueOf),
                 f.getOrDefault("granted", "no").equals("yes"),
                 apply(f.getOrDefault("apply", "none")),

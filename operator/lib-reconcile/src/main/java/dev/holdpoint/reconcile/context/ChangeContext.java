@@ -12,6 +12,9 @@ import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.OrderHistory;
@@ -115,12 +118,15 @@ public record ChangeContext(
                 && Instant.parse(change.getMetadata().getCreationTimestamp()).isBefore(history.continuedAt());
     }
 
-    /** The status message of an approved change, if a person has paused its stack's applies. */
-    public Optional<String> pause() {
+    /** Why an approved change waits, if a person has paused its stack's applies. */
+    public Optional<Hold> pause() {
         return new Interventions(history)
                 .pause(stack())
-                .map(pause -> "approved, and paused: " + pause.words() + ". An approver continues with `"
-                        + CommandText.resume(pause.stack()) + "`");
+                .map(pause -> new Hold(
+                        "approved, and paused: " + pause.words() + ". An approver continues with `"
+                                + CommandText.resume(pause.stack()) + "`",
+                        Actor.PLATFORM,
+                        WaitReason.PAUSE.cause().endedBy(CommandText.resume(pause.stack()))));
     }
 
     /** See {@link History#isArchived}. */

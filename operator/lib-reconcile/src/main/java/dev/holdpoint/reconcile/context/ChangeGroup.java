@@ -12,6 +12,7 @@ import dev.holdpoint.core.flow.GroupMember.Progress;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Withdrawals;
+import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.StagingText;
 import dev.holdpoint.settings.RecordedStack;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The changes of one pull request that are planned together, one per stack. Each has its own plan, approvals, apply order,
@@ -103,7 +103,7 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
     public List<InfrastructureChange> toStart() {
         return changes.stream()
                 .filter(it ->
-                        phase(it) == Phase.Approved && Actor.HOLDPOINT.word().equals(it.getStatus().nextActor))
+                        phase(it) == Phase.Approved && ChangeProgress.of(it).waitsFor(Actor.HOLDPOINT))
                 .sorted(Comparator.comparing(it -> Objects.toString(it.getStatus().approval.grantedAt)))
                 .toList();
     }
@@ -176,7 +176,9 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
     }
 
     private static Progress planning(ChangeStatus status) {
-        return status != null && status.line != null && Actor.HOLDPOINT.word().equals(status.nextActor)
+        return status != null
+                        && status.line != null
+                        && ChangeProgress.of(status).waitsFor(Actor.HOLDPOINT)
                 ? Progress.REPLANNING
                 : Progress.PLANNING;
     }
@@ -186,8 +188,7 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
             if (status.line == null) {
                 return Progress.UNAPPROVED;
             }
-            boolean stalled = Stream.of(Actor.PLATFORM, Actor.REQUESTER)
-                    .anyMatch(it -> it.word().equals(status.nextActor));
+            boolean stalled = ChangeProgress.of(status).waitsFor(Actor.PLATFORM, Actor.REQUESTER);
             return stalled || status.line.yieldsAt != null ? Progress.PASSED : Progress.IN_LINE;
         }
         // Until a stack has its place, another change can still start there first.

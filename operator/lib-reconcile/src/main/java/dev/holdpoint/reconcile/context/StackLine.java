@@ -8,6 +8,7 @@ import dev.holdpoint.core.flow.LinePlace;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Reads the line of a stack from the statuses of its changes. See {@link LinePlace}. */
 public record StackLine(Changes changes, Clock clock) {
@@ -26,10 +26,7 @@ public record StackLine(Changes changes, Clock clock) {
         return new LinePlace(
                 ChangeMessage.place(change),
                 Phases.stage(ChangeGroup.phase(change)),
-                status.flatMap(it -> Stream.of(Actor.values())
-                                .filter(actor -> actor.word().equals(it.nextActor))
-                                .findFirst())
-                        .orElse(Actor.HOLDPOINT),
+                ChangeProgress.of(change).actor().orElse(Actor.HOLDPOINT),
                 line.map(it -> it.since).map(Instant::parse),
                 line.map(it -> it.yieldsAt).map(Instant::parse));
     }

@@ -3,7 +3,6 @@ package dev.holdpoint.reconcile.watch;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.text.NameList;
@@ -12,6 +11,7 @@ import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ParentChanges;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -103,18 +103,16 @@ public final class GroupWakes implements Role {
     }
 
     /**
-     * The part of a member's status for which its split change is woken. That change repeats only messages for people. Each wake
+     * The part of a member's status for which its split change is woken. That change repeats only why a member is blocked. Each wake
      * lists all members, so in a large group the brief phases before a plan and before an apply count as one.
      */
     static List<Object> forParent(InfrastructureChange member) {
         ChangeStatus status = Objects.requireNonNullElseGet(member.getStatus(), ChangeStatus::new);
-        boolean forPeople = Stream.of(Actor.PLATFORM, Actor.REQUESTER, Actor.APPROVERS)
-                .anyMatch(it -> it.word().equals(status.nextActor));
+        ChangeProgress progress = ChangeProgress.of(status);
         Phase phase = ChangeGroup.phase(member);
         return Arrays.asList(
                 ChangeGroup.stacksOf(member).size() > NameList.FEW ? BRIEF.getOrDefault(phase, phase) : phase,
-                forPeople ? status.message : null,
-                forPeople ? status.nextActor : null,
+                progress.isBlocked() ? List.of(progress.message(), progress.actor()) : null,
                 status.outcome == null ? null : status.outcome.merged,
                 status.pullRequest == null ? null : status.pullRequest.state);
     }

@@ -1,17 +1,21 @@
 package dev.holdpoint.review.text;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.GroupMember.Progress;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.NameList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +30,16 @@ public record GroupText(String marker, int followUp, String commit, List<Section
 
     /** Kept free for a heading or a marker. */
     private static final int HEADING = 100;
+
+    /** These waits of one stack keep the whole pull request waiting, so its first line names them. */
+    private static final Set<WaitReason> DELAYS = EnumSet.of(
+            WaitReason.STATE_IMPORT,
+            WaitReason.OTHER_CHANGE,
+            WaitReason.LINE,
+            WaitReason.BRANCH_RULES,
+            WaitReason.PAUSE,
+            WaitReason.WINDOW,
+            WaitReason.RECOVERY_POINT);
 
     /**
      * One stack.
@@ -52,8 +66,11 @@ public record GroupText(String marker, int followUp, String commit, List<Section
         }
 
         private boolean waitsFor(Actor actor) {
-            return change.filter(it -> actor.word().equals(it.getStatus().nextActor))
-                    .isPresent();
+            return progress().waitsFor(actor);
+        }
+
+        private ChangeProgress progress() {
+            return ChangeProgress.of(change.orElseGet(InfrastructureChange::new));
         }
 
         private boolean isAdvice() {
@@ -98,10 +115,9 @@ public record GroupText(String marker, int followUp, String commit, List<Section
             if (isDeferred()) {
                 return "No plan yet";
             }
-            String summary =
-                    change.map(it -> new StateText(it.getStatus()).summary()).orElse("Planning");
-            boolean approved = member.progress().isApproved();
-            return approved && !summary.equals(StateText.WAITS_FOR_RULES) ? "Approved" : summary;
+            return member.progress().isApproved() && !DELAYS.contains(progress().reason())
+                    ? "Approved"
+                    : progress().headline();
         }
     }
 
@@ -146,6 +162,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                                         it.unallowed(),
                                         it.note(),
                                         it.isStopped(),
+                                        it.progress().needsMerge(),
                                         it.waitsFor(Actor.REQUESTER) || it.waitsFor(Actor.PLATFORM)))
                                 .toList())
                 .toString();
@@ -165,7 +182,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
         long applied = count(Progress.APPLIED);
         if (applied > 0) {
             return applied == sections.size()
-                    ? (has(StateText.NOT_MERGED) ? StateText.NOT_MERGED : "Applied")
+                    ? (has(it -> it.progress().needsMerge()) ? StateHeadline.NOT_MERGED : "Applied")
                     : "Applied " + applied + " of " + sections.size() + " stacks";
         }
         return sections.stream()
@@ -177,27 +194,37 @@ public record GroupText(String marker, int followUp, String commit, List<Section
 
     private String progress() {
         if (planning() > 0) {
-            return has(StateText.WAITS_FOR_PERMISSION) ? StateText.WAITS_FOR_PERMISSION : "Planning";
+            return has(it -> it.unallowed().isPresent())
+                    ? StateHeadline.WAITS_FOR_PERMISSION
+                    : delay(it -> !it.isApproved()).orElse("Planning");
         }
         if (count(Progress.DRAFTED) > 0) {
-            return StateText.DRAFT;
+            return StateHeadline.DRAFT;
         }
         if (sections.stream()
                 .anyMatch(it -> it.member().progress() == Progress.UNAPPROVED
-                        && !it.state().startsWith("Approved"))) {
+                        && !it.progress().isApproved())) {
             return "Waiting for approval";
         }
         if (count(Progress.REVIEWED) > 0) {
-            return has("Merged") ? "Merged" : "Reviewed";
+            return has(it -> it.progress().phase() == Phase.Merged) ? "Merged" : "Reviewed";
         }
         if (count(Progress.APPLYING) > 0) {
             return "Applying";
         }
-        return has(StateText.WAITS_FOR_RULES) ? StateText.WAITS_FOR_RULES : "Approved, waiting for the apply";
+        return delay(ChangeProgress::isApproved).orElse(StateHeadline.WAITS_FOR_APPLY);
     }
 
-    private boolean has(String state) {
-        return sections.stream().anyMatch(it -> it.state().equals(state));
+    private Optional<String> delay(Predicate<ChangeProgress> among) {
+        return sections.stream()
+                .map(Section::progress)
+                .filter(it -> among.test(it) && DELAYS.contains(it.reason()))
+                .map(ChangeProgress::headline)
+                .findFirst();
+    }
+
+    private boolean has(Predicate<Section> state) {
+        return sections.stream().anyMatch(state);
     }
 
     private long count(Progress progress) {

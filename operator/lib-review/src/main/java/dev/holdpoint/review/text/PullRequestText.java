@@ -95,7 +95,7 @@ public final class PullRequestText {
 
     /** The state in a few words of our own, for the commit status. */
     public String summary() {
-        return state.summary();
+        return state.progress().headline();
     }
 
     /**
@@ -141,7 +141,7 @@ public final class PullRequestText {
         String place = aboveReview
                 ? commit.map(id -> " · commit " + id).orElse("")
                 : commit.map(id -> " · stack " + stack + " at " + id).orElse("") + " · round " + status.round;
-        return "**" + (aboveReview ? state.summaryAboveReview() : summary()) + "**" + place + state.facts()
+        return "**" + new StateHeadline(state.progress()).text(!aboveReview) + "**" + place + state.facts()
                 + (fullReview.isEmpty() ? "" : " · " + link(fullReview)) + "\n";
     }
 
@@ -169,7 +169,7 @@ public final class PullRequestText {
      * @param room the characters into which the diff must fit with its request
      */
     String progress(String note, boolean hasReview, String diff, int room) {
-        String rest = ObstacleText.of(change).map(ObstacleText::markdown).orElse("")
+        String rest = NextCommand.remedy(change).map(NextCommand::markdown).orElse("")
                 + StagingText.of(change)
                 + CloudFormationNotice.of(status)
                         .map(notice -> "\n" + notice + "\n")
@@ -189,7 +189,6 @@ public final class PullRequestText {
         }
         ReviewParts parts = ReviewParts.of(review);
         String end = ApproverCommand.of(change)
-                        .filter(any -> state.needsApprovals())
                         .map(command -> "\nTo approve, read the review, then run this in a clone:\n\n"
                                 + MarkdownText.command(command))
                         .orElse("")
@@ -211,8 +210,12 @@ public final class PullRequestText {
         return "**" + summary() + "** · change "
                 + MarkdownText.code(change.getMetadata().getNamespace() + "/"
                         + change.getMetadata().getName())
-                + (status.nextActor == null ? "" : " · next to act: " + status.nextActor) + "\n\n"
-                + block(status.message) + people + barred + state.confirmation() + state.uncounted() + findings();
+                + state.progress()
+                        .actor()
+                        .map(next -> " · next to act: " + next.word())
+                        .orElse("") + "\n\n"
+                + block(state.progress().message()) + state.link() + people + barred + state.confirmation()
+                + state.uncounted() + findings();
     }
 
     private static String names(List<String> people) {

@@ -5,114 +5,44 @@ import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.core.approval.DataConfirmation;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.WaitCause;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.Excerpt;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The top of a comment: how far the change is, who approved it, and what it waits for. */
 record StateText(ChangeStatus status) {
-    static final String WAITS_FOR_RULES = "Approved, waiting for the branch rules";
-    static final String WAITS_FOR_PERMISSION = "Waiting for permission to plan";
-    static final String DRAFT = "Planned as a draft";
-    static final String NOT_MERGED = "Applied, not merged";
+    /** These waits are brief or show in a group's table, and each message would cost a rewrite. */
+    private static final Set<WaitReason> UNQUOTED =
+            EnumSet.of(WaitReason.PROGRESS, WaitReason.ORDER, WaitReason.GROUP, WaitReason.OUTAGE);
 
-    /** How the attestor's messages start. */
-    private static final String BRANCH_RULES = "approved, and waiting for the branch rules: ";
-
-    private static final String PAUSED = "approved, and paused";
-
-    private static final String STAGING = "approved, and waiting for staging";
-
-    /** Ends the attestor's messages under that profile, and is no cause. The review's closing line says the same. */
-    private static final String PROFILE = " (profile: evaluation)";
-
-    private static final Set<Phase> ENDS =
-            EnumSet.of(Phase.Applied, Phase.Failed, Phase.Withdrawn, Phase.Superseded, Phase.Expired, Phase.Merged);
+    private static final Pattern WEB_ADDRESS = Pattern.compile("https?://[\\w.:/~%+-]+");
     private static final int MAX_IGNORED = 10;
     private static final int MAX_CAUSES = 20;
     private static final int LONGEST_CAUSE = 300;
 
+    ChangeProgress progress() {
+        return ChangeProgress.of(status);
+    }
+
     boolean hasEnded() {
-        return ENDS.contains(status.phase);
+        return progress().hasEnded();
     }
 
     boolean isAdvice() {
         return Boolean.TRUE.equals(status.observed);
     }
 
-    /** A change keeps the phase AwaitingApproval while something other than approvals blocks it. */
     boolean needsApprovals() {
-        return status.phase == Phase.AwaitingApproval && !message().startsWith("approved");
-    }
-
-    /** A few words of our own. */
-    String summary() {
-        String phase = phase();
-        return switch (status.obstacle) {
-            case null -> phase;
-            case Stopping -> "Stopping";
-            case PodLost -> "Apply pod lost, stack locked";
-            case PodDenied -> only(phase) + ", pod denied";
-            case PodPending -> only(phase) + ", waiting for a pod";
-            case NodeLost -> only(phase) + ", node not responding";
-            case Overdue -> only(phase) + ", overdue";
-            case LockHeld -> only(phase) + ", waiting for the state lock";
-        };
-    }
-
-    /** The same without "(0 of 2)", which only repeats the review's headline. */
-    String summaryAboveReview() {
-        return summary().replaceFirst(" \\(0 of [0-9]+\\)", "");
-    }
-
-    private static String only(String phase) {
-        return phase.replaceFirst(", .*", "");
-    }
-
-    private String phase() {
-        return switch (status.phase) {
-            case Pending, Open, Planning ->
-                PermissionText.awaited(status).isPresent() ? WAITS_FOR_PERMISSION : "Planning";
-            case AwaitingApproval, Approved -> needsApprovals() ? approvalsSoFar() : approved();
-            case Refused -> isAdvice() ? "Would be refused" : "Refused";
-            case Reviewed -> "Reviewed";
-            case Drafted -> DRAFT;
-            case Merged -> "Merged";
-            case Rejected -> "Rejected";
-            case Applying -> "Applying";
-            case Applied -> needsPerson() ? NOT_MERGED : "Applied";
-            case Failed -> status.stop != null && status.stop.round.equals(status.round) ? "Stopped" : "Failed";
-            case Withdrawn -> "Withdrawn";
-            case Superseded -> "Superseded";
-            case Expired -> "Expired";
-        };
-    }
-
-    private String approvalsSoFar() {
-        if (ApproverCommand.awaitsOtherStack(status)) {
-            return "Waiting for an approver of another stack";
-        }
-        if ((status.line != null || status.rejections != null)
-                && !status.round.equals(status.countedRound)
-                && status.outdatedSince == null) {
-            return "Planned again, checking earlier decisions";
-        }
-        return (status.outdatedSince == null ? "Waiting for approval" : "Outdated plan, waiting for approval")
-                + (status.approvals == null ? "" : " (" + status.approvals.replace("/", " of ") + ")");
-    }
-
-    private String approved() {
-        if (message().startsWith(BRANCH_RULES)) {
-            return WAITS_FOR_RULES;
-        }
-        if (message().startsWith(PAUSED)) {
-            return "Approved, applies are paused";
-        }
-        return message().startsWith(STAGING) ? "Approved, waiting for staging" : "Approved, waiting for the apply";
+        return progress().needsApprovals();
     }
 
     /** The rest of the first line, each part after a separator. */
@@ -130,6 +60,20 @@ record StateText(ChangeStatus status) {
 
     /** The paragraphs below the first line, except for the {@link #branchRules}; empty or starting with an empty line. */
     String details() {
+        return paragraphs() + link();
+    }
+
+    /** A forge shows the bare address of a pull request as a link. */
+    String link() {
+        WaitCause cause = progress().cause();
+        Optional<String> url = cause.url().filter(WEB_ADDRESS.asMatchPredicate());
+        return cause.blocker()
+                .map(change -> "\nBlocked by " + url.orElseGet(() -> MarkdownText.code(change)) + "\n")
+                .or(() -> url.map(it -> "\nThe applied edits are in " + it + "\n"))
+                .orElse("");
+    }
+
+    private String paragraphs() {
         if (status.obstacle != null) {
             return quotedMessage();
         }
@@ -143,7 +87,7 @@ record StateText(ChangeStatus status) {
                                 : waiting())
                         + uncounted();
             case Refused, Reviewed, Drafted, Merged -> "";
-            case Applied -> needsPerson() ? notMerged() : "";
+            case Applied -> progress().needsMerge() ? notMerged() : "";
             case Rejected ->
                 (status.rejections == null ? quotedMessage() : RejectionText.paragraphs(status)) + ignored();
             case Withdrawn, Superseded, Expired -> quotedMessage();
@@ -151,18 +95,12 @@ record StateText(ChangeStatus status) {
         };
     }
 
-    private String message() {
-        return Objects.requireNonNullElse(status.message, "");
-    }
-
     private String quotedMessage() {
-        return "\n" + MarkdownText.fenced(message());
+        return "\n" + MarkdownText.fenced(progress().message());
     }
 
     private boolean needsPerson() {
-        return "platform".equals(status.nextActor)
-                || "requester".equals(status.nextActor)
-                || (status.phase == Phase.Applied && "approvers".equals(status.nextActor));
+        return progress().waitsFor(Actor.PLATFORM, Actor.REQUESTER);
     }
 
     /** A distant position is shown as a range, because a forge limits how often comments are edited. */
@@ -184,30 +122,33 @@ record StateText(ChangeStatus status) {
     }
 
     private String blocked() {
-        return needsPerson() || ApproverCommand.awaitsOtherStack(status)
-                ? "\nNext to act: " + status.nextActor + ".\n" + quotedMessage()
-                : "";
+        if (needsPerson() || progress().reason() == WaitReason.OTHER_APPROVER) {
+            return "\nNext to act: " + actor() + ".\n" + quotedMessage();
+        }
+        return progress().cause().blocker().isPresent() ? quotedMessage() : "";
+    }
+
+    private String actor() {
+        return progress().actor().orElse(Actor.HOLDPOINT).word();
     }
 
     private String waiting() {
-        if (message().startsWith(BRANCH_RULES)) {
+        WaitReason reason = progress().reason();
+        if (reason == WaitReason.BRANCH_RULES) {
             return "";
         }
-        // The comment has a paragraph on staging. Messages with "approved; " name passing steps, and each would cost a
-        // rewrite.
+        // The comment has a paragraph on staging.
         boolean explained =
-                (message().startsWith(STAGING) && StagingText.current(status).isPresent())
-                        || !message().startsWith("approved, ");
-        return needsPerson() || explained ? blocked() : quotedMessage();
+                reason == WaitReason.STAGING && StagingText.current(status).isPresent();
+        return needsPerson() || explained || UNQUOTED.contains(reason) ? blocked() : quotedMessage();
     }
 
     /** The unmet branch rules as a list, or nothing. The causes name checks and logins, which are untrusted. */
     String branchRules() {
-        if (!summary().equals(WAITS_FOR_RULES)) {
+        List<String> causes = progress().cause().unmet();
+        if (causes.isEmpty()) {
             return "";
         }
-        List<String> causes = List.of(
-                message().substring(BRANCH_RULES.length()).replace(PROFILE, "").split("; "));
         int more = causes.size() - MAX_CAUSES;
         return "\nThe apply starts when the base branch's rules are met:\n\n"
                 + causes.stream()
@@ -219,7 +160,7 @@ record StateText(ChangeStatus status) {
 
     private String notMerged() {
         return "\n> [!WARNING]\n> **The change is applied, but its edits are not on the base branch yet. The "
-                + ("platform".equals(status.nextActor) ? "platform team" : status.nextActor) + " must act:**\n"
+                + (progress().waitsFor(Actor.PLATFORM) ? "platform team" : actor()) + " must act:**\n"
                 + quotedMessage();
     }
 

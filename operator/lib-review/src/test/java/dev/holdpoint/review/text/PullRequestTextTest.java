@@ -113,7 +113,7 @@ class PullRequestTextTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             approved, and waiting for staging: not applied    | Approved, waiting for staging
-            approved, and not applied yet: changes are frozen | Approved, waiting for the apply
+            approved, and not applied yet: changes are frozen | Approved, waiting for an apply window
             """)
     void an_approved_change_says_what_else_blocks_it(String message, String summary) {
         InfrastructureChange change = change("prod", Phase.AwaitingApproval);

@@ -2,6 +2,8 @@ package dev.holdpoint.core.flow.pullrequest;
 
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitCause;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Content;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Extra;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Method;
@@ -47,7 +49,7 @@ public final class MergeFlow {
         }
         return steps.ask(Action.KEEP_COMMITS, reply -> {
             if (reply instanceof Reply.Denied(var why)) {
-                return blocked(Actor.PLATFORM, why + "; give its account that right");
+                return flow.blocked(Actor.PLATFORM, why + "; give its account that right");
             }
             // A kept commit without edits counts as merged.
             return reply instanceof Reply.Done && !seen.unchanged() ? flow.byPullRequest() : DONE;
@@ -98,7 +100,10 @@ public final class MergeFlow {
 
     private static MergeStep opening() {
         return new MergeStep.Wait(
-                new Hold("applied; opening an extra pull request with the applied edits alone", Actor.HOLDPOINT),
+                new Hold(
+                        "applied; opening an extra pull request with the applied edits alone",
+                        Actor.HOLDPOINT,
+                        WaitReason.MERGE),
                 OPENING_DELAY);
     }
 
@@ -183,7 +188,7 @@ public final class MergeFlow {
             return notMerged(Actor.PLATFORM, why);
         }
         return new MergeStep.Wait(
-                new Hold("applied; waiting for the forge to merge " + pull() + ": " + why, Actor.HOLDPOINT),
+                new Hold("applied; waiting for the forge to merge " + pull() + ": " + why, Actor.HOLDPOINT, cause()),
                 Duration.ofMillis(
                         Math.clamp(seen.waited().toMillis() / 8, SHORTEST_DELAY.toMillis(), LONGEST_DELAY.toMillis())));
     }
@@ -193,8 +198,13 @@ public final class MergeFlow {
                 actor, "the forge does not merge " + pull() + ": " + why + ". Correct that, or merge it by hand");
     }
 
-    private static MergeStep blocked(Actor actor, String why) {
+    private WaitCause cause() {
+        return WaitReason.MERGE.cause().at(extra.map(Extra.Open::url));
+    }
+
+    private MergeStep blocked(Actor actor, String why) {
         return new MergeStep.Wait(
-                new Hold("applied, but not merged, so the stack's other changes wait: " + why, actor), LONGEST_DELAY);
+                new Hold("applied, but not merged, so the stack's other changes wait: " + why, actor, cause()),
+                LONGEST_DELAY);
     }
 }

@@ -13,6 +13,7 @@ import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.StopView;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.flow.pullrequest.PullState;
 import dev.holdpoint.core.flow.simulation.Change.Pod;
 import java.util.Optional;
@@ -56,7 +57,7 @@ record AttestorModel(World world, Change change) {
                 ? branchRules()
                 : Optional.empty();
         if (change.phase == FlowPhase.AWAITING_APPROVAL || (!change.phase.isEnd() && round.pod != Pod.NONE)) {
-            change.status = held.orElse(new Hold(decision.because(), decision.next()));
+            change.status = held.orElse(new Hold(decision.because(), decision.next(), decision.cause()));
         }
         if (held.isEmpty()) {
             world.step(change, step, () -> perform(step));
@@ -66,10 +67,11 @@ record AttestorModel(World world, Change change) {
     private Optional<Hold> branchRules() {
         MemoryForge.Pull pull = change.pull;
         if (pull == null || pull.state != PullState.OPEN || !change.isIn(pull.head)) {
-            return Optional.of(new Hold("the pull request is not open with these edits", Actor.HOLDPOINT));
+            return Optional.of(new Hold(
+                    "the pull request is not open with these edits", Actor.HOLDPOINT, WaitReason.BRANCH_RULES));
         }
         return change.awaitsUpdate
-                ? Optional.of(new Hold("the branch is outdated", Actor.HOLDPOINT))
+                ? Optional.of(new Hold("the branch is outdated", Actor.HOLDPOINT, WaitReason.BRANCH_RULES))
                 : world.forge.unmetCheck(pull.head);
     }
 

@@ -3,6 +3,7 @@ package dev.holdpoint.core.flow.simulation;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.flow.pullrequest.PullRequestStep;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
 import java.time.Instant;
@@ -68,7 +69,7 @@ final class Change {
     MemoryForge.Pull pull;
     boolean numberRecorded;
     Optional<PullRequestStep.Release> release = Optional.empty();
-    Hold status = new Hold("new", Actor.HOLDPOINT);
+    Hold status = new Hold("new", Actor.HOLDPOINT, WaitReason.PROGRESS);
 
     Change(int id, String stack, List<MemoryForge.Edit> edits) {
         this.id = id;

@@ -20,6 +20,7 @@ import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.SplitView;
 import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.flow.pullrequest.IntakeStep;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Content;
@@ -44,7 +45,7 @@ record ControllerModel(World world, Change change) {
         };
         Optional<Hold> held = world.step(change, decision.step(), () -> perform(decision.step()));
         if (reports) {
-            change.status = held.orElse(new Hold(decision.because(), decision.next()));
+            change.status = held.orElse(new Hold(decision.because(), decision.next(), decision.cause()));
         }
     }
 
@@ -69,7 +70,8 @@ record ControllerModel(World world, Change change) {
                 round.previewed,
                 round.reported,
                 world.inFront(change)
-                        .<QueuePosition>map(it -> new QueuePosition.Busy("change " + it.id))
+                        .<QueuePosition>map(
+                                it -> new QueuePosition.Busy("change " + it.id, WaitReason.OTHER_CHANGE.cause()))
                         .orElseGet(QueuePosition.Clear::new),
                 new ImportStatus.NotNeeded(),
                 world.applyRun(change),

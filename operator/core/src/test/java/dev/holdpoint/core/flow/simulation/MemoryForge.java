@@ -2,6 +2,7 @@ package dev.holdpoint.core.flow.simulation;
 
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.flow.pullrequest.IntakeStep.Status;
 import dev.holdpoint.core.flow.pullrequest.PlanCommand;
 import dev.holdpoint.core.flow.pullrequest.PullState;
@@ -132,8 +133,9 @@ final class MemoryForge {
 
     Optional<Hold> unmetCheck(Commit head) {
         return checks.containsKey(head)
-                ? Optional.of(new Hold("the check failed", Actor.REQUESTER)).filter(any -> !checks.get(head))
-                : Optional.of(new Hold("the check has not finished", Actor.HOLDPOINT));
+                ? Optional.of(new Hold("the check failed", Actor.REQUESTER, WaitReason.BRANCH_RULES))
+                        .filter(any -> !checks.get(head))
+                : Optional.of(new Hold("the check has not finished", Actor.HOLDPOINT, WaitReason.BRANCH_RULES));
     }
 
     boolean allowsMerge(Commit head) {
