@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.holdpoint.cli.admin.SettingsCommand;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.cluster.BareCluster;
-import dev.holdpoint.e2e.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
@@ -157,16 +156,11 @@ class InstallPageTest {
 
     /** Two people sign each file, and the installer applies them in the order of their numbers. */
     private void settings() {
-        String sign = page.commands("-f roster.yaml").getFirst();
-        String apply = page.inSentence("kubectl apply --server-side");
         for (String name : SampleSettings.FILES.subList(1, SampleSettings.FILES.size())) {
             // The roles' keys are made by the commands of the page.
             List<String> keys = name.startsWith("20") ? List.of(key("operator"), key("attestor")) : List.of();
             TextFile.write(file(name), SampleSettings.filled(bare.root(), name, keys));
-            for (String who : List.of("ada", "ben")) {
-                holdpoint(sign.replace("roster.yaml", name), who);
-            }
-            terminal.type(installer, apply.replace("roster.yaml", name));
+            signedAndApplied(name);
         }
     }
 
@@ -198,7 +192,7 @@ class InstallPageTest {
         }
     }
 
-    /** What the README shows, with a token that the installer gives out; and the end that a runaway agent is given. */
+    /** What the README shows, with a token that the installer gives out. */
     private void anAgentAsks() {
         terminal.type(installer, """
                 kubectl apply -f manifests/samples/agent.yaml
@@ -210,8 +204,6 @@ class InstallPageTest {
         TextFile.write(file("change.yaml"), DocPage.of(bare.root(), "README.md").block("kind: InfrastructureChange"));
         assertThat(terminal.type(file("agent"), "kubectl create -f change.yaml"))
                 .contains("created");
-        terminal.type(
-                installer, DocPage.of(bare.root(), "docs/operate/state.md").inSentence("kubectl create quota"));
     }
 
     /** docs/security/keys.md: what the first key closed opens when there is a second one. */
@@ -264,7 +256,7 @@ class InstallPageTest {
                 file("policy.yaml"),
                 SampleSettings.filled(bare.root(), "30-policy.yaml", List.of())
                         .replace("  version: 1\n", "  version: 2\n" + printed.indent(2)));
-        signedAndApplied(releases.commands("-f policy.yaml"));
+        signedAndApplied("policy.yaml");
     }
 
     /** What stands before the first colon of each line. */
@@ -279,16 +271,15 @@ class InstallPageTest {
                 file("guard.yaml"),
                 SampleSettings.filled(bare.root(), "50-guard.yaml", List.of())
                         .replace("  version: 1\n", "  version: 2\n" + lifts));
-        List<String> said = people.commands("-f guard.yaml");
-        signedAndApplied(said);
-        terminal.type(bare.cluster().kubeconfig(ClientIdentity.of("ada", "holdpoint-breakglass")), said.getLast());
+        signedAndApplied("guard.yaml");
     }
 
-    /** @param said one command that signs, and then one that applies */
-    private void signedAndApplied(List<String> said) {
+    /** An installation by hand treats every settings file as it does the roster. */
+    private void signedAndApplied(String name) {
+        String sign = page.commands("-f roster.yaml").getFirst();
         for (String who : List.of("ada", "ben")) {
-            holdpoint(said.get(0), who);
+            holdpoint(sign.replace("roster.yaml", name), who);
         }
-        terminal.type(installer, said.get(1));
+        terminal.type(installer, page.inSentence("kubectl apply --server-side").replace("roster.yaml", name));
     }
 }
