@@ -6,6 +6,14 @@ import java.util.List;
 /** Prints the demo for a person, and keeps what it printed as a transcript in Markdown. */
 public final class Show {
     private static final int SHOWN_LINES = 40;
+    private static final String INTRODUCTION = """
+            # Demo
+
+            This is a recording of [`./holdpoint demo`](getting-started.md#run-the-demo), on a local cluster with Gitea.
+            A team imports its states, approves an agent's edit for staging and production, and sees a guard refuse to destroy its database.
+
+            Ada, Ben and Cleo are the team. The prompt of each command names who runs it, and a line with ✓ is a result that the demo checked.
+            """;
 
     private final PrintStream out;
     private final StringBuilder transcript = new StringBuilder();
@@ -72,6 +80,6 @@ public final class Show {
 
     /** The text of docs/start/demo.md. */
     public String recording() {
-        return "# Demo\n" + transcript;
+        return INTRODUCTION + transcript;
     }
 }
