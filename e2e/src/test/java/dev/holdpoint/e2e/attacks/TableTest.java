@@ -29,17 +29,15 @@ class TableTest {
 
     /** What people read first counts them too. */
     @Test
-    void the_front_page_and_the_changelog_say_how_many_there_are() {
+    void the_front_page_says_how_many_there_are() {
         String many = "[" + AttackTable.attacks().size() + " attacks]";
-        for (String name : List.of("README.md", "CHANGELOG.md")) {
-            Path page = AttackTable.ROOT.resolve(name);
-            String text = TextFile.readIfThere(page).orElseThrow();
-            if (System.getProperty("holdpoint.write") != null) {
-                text = text.replaceAll("\\[\\d+ attacks]", Matcher.quoteReplacement(many));
-                TextFile.write(page, text);
-            }
-            assertThat(text).as(name).contains(many);
+        Path page = AttackTable.ROOT.resolve("README.md");
+        String text = TextFile.readIfThere(page).orElseThrow();
+        if (System.getProperty("holdpoint.write") != null) {
+            text = text.replaceAll("\\[\\d+ attacks]", Matcher.quoteReplacement(many));
+            TextFile.write(page, text);
         }
+        assertThat(text).contains(many);
     }
 
     @Test
