@@ -39,6 +39,10 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.holdpoint</groupId>
       <artifactId>holdpoint-lib-ports</artifactId>
       <version>${project.version}</version>

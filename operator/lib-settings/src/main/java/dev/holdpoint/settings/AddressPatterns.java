@@ -36,7 +36,7 @@ public final class AddressPatterns {
     }
 
     /** The first such entry of a spec, with its field; empty if there is none or the kind has no addresses. */
-    public static Optional<String> problem(Object spec) {
+    static Optional<FieldProblem> unmatchable(Object spec) {
         if (spec instanceof StackSpec stack) {
             return addresses("spec.gate", all(stack.gate));
         }
@@ -45,21 +45,27 @@ public final class AddressPatterns {
         }
         return addresses("spec.addresses", all(guard.addresses))
                 .or(() -> addresses("spec.lifts", all(guard.lifts).flatMap(lift -> Stream.ofNullable(lift.address))))
-                .or(() -> all(guard.types)
-                        .filter(type -> !TYPE.matcher(type).matches())
-                        .findFirst()
-                        .map(type -> "spec.types: " + quoted(type)
-                                + " is not a resource type; write one per item, such as aws_db_instance or aws_db_*"));
+                .or(
+                        () -> all(guard.types)
+                                .filter(type -> !TYPE.matcher(type).matches())
+                                .findFirst()
+                                .map(
+                                        type -> FieldProblem.at(
+                                                "spec.types",
+                                                quoted(type)
+                                                        + " is not a resource type; write one per item, such as aws_db_instance or aws_db_*")));
     }
 
-    private static Optional<String> addresses(String field, Stream<String> entries) {
+    private static Optional<FieldProblem> addresses(String field, Stream<String> entries) {
         return entries.filter(entry -> !ADDRESS.matcher(entry).matches()
                         && !(entry.contains("*") && WITH_STAR.matcher(entry).matches()))
                 .findFirst()
-                .map(entry -> field + ": " + quoted(entry) + " is not a resource address; "
-                        + (MODULE.matcher(entry + ".").matches()
-                                ? "for all resources in that module write " + quoted(entry + ".*")
-                                : "write one per item, such as aws_db_instance.orders or module.db.*"));
+                .map(entry -> FieldProblem.at(
+                        field,
+                        quoted(entry) + " is not a resource address; "
+                                + (MODULE.matcher(entry + ".").matches()
+                                        ? "for all resources in that module write " + quoted(entry + ".*")
+                                        : "write one per item, such as aws_db_instance.orders or module.db.*")));
     }
 
     private static <T> Stream<T> all(List<T> list) {
@@ -68,5 +74,9 @@ public final class AddressPatterns {
 
     private static String quoted(String entry) {
         return "'" + Excerpt.marked(entry, 120) + "'";
+    }
+
+    public static Optional<String> problem(Object spec) {
+        return unmatchable(spec).map(FieldProblem::message);
     }
 }

@@ -97,7 +97,7 @@ public final class CanonicalSettings implements SettingsTexts {
                     whole.path("version").asLong());
             return roster(new SettingsDocument(id, canonical, List.of()));
         } catch (IOException e) {
-            return new Parsed.Bad<>("its text cannot be read: " + e.getMessage());
+            return new Parsed.Bad<>("its text cannot be read: expected JSON");
         }
     }
 
@@ -121,7 +121,9 @@ public final class CanonicalSettings implements SettingsTexts {
                 spec.set(SIGNATURES, JSON.valueToTree(document.signatures()));
             }
             return SettingsFile.bare(document.id(), spec);
-        } catch (IOException | SettingsFile.Unreadable e) {
+        } catch (IOException e) {
+            throw new Stalled("cannot read " + document.id() + ": its recorded text is not JSON");
+        } catch (SettingsFile.Unreadable e) {
             throw new Stalled("cannot read " + document.id() + "; use the release of Holdpoint that recorded it: "
                     + e.getMessage());
         }
@@ -181,7 +183,8 @@ public final class CanonicalSettings implements SettingsTexts {
             }
             return new Parsed.Ok<>(JSON.treeToValue(spec, type));
         } catch (JsonProcessingException e) {
-            return new Parsed.Bad<>("its text cannot be read: " + e.getOriginalMessage());
+            return new Parsed.Bad<>("its text cannot be read: "
+                    + FieldProblem.unbound("spec", e).message());
         } catch (IllegalArgumentException e) {
             return new Parsed.Bad<>("its text cannot be read: " + e.getMessage());
         } catch (IOException e) {

@@ -15,12 +15,12 @@ import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SettingsDocument;
+import dev.holdpoint.core.text.Excerpt;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,9 +29,25 @@ import java.util.Optional;
  * they sign.
  */
 public final class SettingsFile {
+    private static final String VERSION = Holdpoint.GROUP + "/" + Holdpoint.VERSION;
+
+    /** In a class of its own, so that an apply pod, which reads only recorded settings, starts no YAML parser. */
+    private static final class Metadata {
+        static final FieldSchema SCHEMA =
+                new FieldSchema(YamlDocuments.read("""
+            type: object
+            additionalProperties: {}
+            properties:
+              name: {type: string}
+              namespace: {type: string}
+              labels: {type: object, additionalProperties: {type: string}}
+              annotations: {type: object, additionalProperties: {type: string}}
+            """).orThrow().getFirst(), false);
+    }
+
     private SettingsFile() {}
 
-    /** The file is not what it should be; the message names file, document and field. */
+    /** The file is not what it should be; the message names file, line and field. */
     public static final class Unreadable extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -47,77 +63,82 @@ public final class SettingsFile {
      */
     public static List<HasMetadata> read(String file, String text) throws Unreadable {
         List<HasMetadata> objects = new ArrayList<>();
-        for (JsonNode document : documents(file, text)) {
-            objects.add(object(file + ", document " + (objects.size() + 1), document));
+
+        for (LocatedDocument document : valid(file, YamlDocuments.located(text))) {
+            objects.add(object(file, document));
         }
         return objects;
     }
 
-    private static List<JsonNode> documents(String file, String text) throws Unreadable {
-        return switch (YamlDocuments.read(text)) {
-            case Parsed.Ok<List<JsonNode>>(var documents) -> documents;
-            case Parsed.Bad<List<JsonNode>>(var reason) -> throw new Unreadable(file + ", " + reason);
-        };
-    }
-
-    private static HasMetadata object(String where, JsonNode document) throws Unreadable {
-        Optional<String> stray = YamlDocuments.strayField(document);
-        if (stray.isPresent()) {
-            throw new Unreadable(where + ": " + stray.get());
+    private static HasMetadata object(String file, LocatedDocument document) throws Unreadable {
+        if (!document.tree().path("apiVersion").asText().equals(VERSION)) {
+            throw wrong(file, document, "apiVersion", "expected `apiVersion: " + VERSION + "`");
         }
-        String version = Holdpoint.GROUP + "/" + Holdpoint.VERSION;
-        if (!document.path("apiVersion").asText().equals(version)) {
-            throw new Unreadable(where + ": apiVersion is " + version);
-        }
-        HasMetadata object = typed(where, document);
-        Object spec = ((CustomResource<?, ?>) object).getSpec();
-        Optional<String> problem = WholeItems.problem(spec).or(() -> AddressPatterns.problem(spec));
-        if (problem.isPresent()) {
-            throw new Unreadable(where + ": " + problem.get());
+        String kind = document.tree().path("kind").asText();
+        HasMetadata object = blank(kind)
+                .orElseThrow(() -> wrong(
+                        file,
+                        document,
+                        "kind",
+                        "'" + Excerpt.marked(kind, 80) + "' is no kind of settings; these are ApproverRoster,"
+                                + " ChangeRepository, InfrastructureStack, ChangePolicy and DeletionGuard"))
+                .filled(file, document);
+        object.setMetadata(
+                valid(file, document.field("metadata", Metadata.SCHEMA, CanonicalSettings.JSON, ObjectMeta.class)));
+        if (object.getMetadata().getName() == null) {
+            throw wrong(file, document, "metadata.name", "metadata.name is missing; for example `name: prod`");
         }
         return object;
     }
 
     /** An object that is not validated, because it was in force before. */
     static HasMetadata bare(SettingsDocument.Id id, JsonNode spec) throws Unreadable {
-        return typed(
-                id.toString(),
-                CanonicalSettings.JSON.valueToTree(
-                        Map.of("kind", id.kind(), "metadata", Map.of("name", id.name()), "spec", spec)));
+        try {
+            HasMetadata object = blank(id.kind())
+                    .orElseThrow(() -> new Unreadable("its kind is unknown"))
+                    .filled(spec);
+            object.setMetadata(new ObjectMeta());
+            object.getMetadata().setName(id.name());
+            return object;
+        } catch (JsonProcessingException e) {
+            throw new Unreadable(FieldProblem.unbound("spec", e).message());
+        }
     }
 
-    private static HasMetadata typed(String where, JsonNode document) throws Unreadable {
-        String kind = document.path("kind").asText();
+    /** A new object, and the class of the spec that it still lacks. */
+    private record Blank<S>(CustomResource<S, ?> object, Class<S> type) {
+        HasMetadata filled(String file, LocatedDocument document) throws Unreadable {
+            object.setSpec(
+                    valid(file, document.spec(CrdSchema.of(object.getKind()).types(), CanonicalSettings.JSON, type)));
+            return object;
+        }
+
+        HasMetadata filled(JsonNode spec) throws JsonProcessingException {
+            object.setSpec(CanonicalSettings.JSON.treeToValue(spec, type));
+            return object;
+        }
+    }
+
+    private static Optional<Blank<?>> blank(String kind) {
         return switch (kind) {
-            case "ApproverRoster" -> filled(new ApproverRoster(), RosterSpec.class, where, document);
-            case "ChangeRepository" -> filled(new ChangeRepository(), RepositorySpec.class, where, document);
-            case "InfrastructureStack" -> filled(new InfrastructureStack(), StackSpec.class, where, document);
-            case "ChangePolicy" -> filled(new ChangePolicy(), PolicySpec.class, where, document);
-            case "DeletionGuard" -> filled(new DeletionGuard(), GuardSpec.class, where, document);
-            default ->
-                throw new Unreadable(where + ": '" + kind + "' is no kind of settings; these are ApproverRoster,"
-                        + " ChangeRepository, InfrastructureStack, ChangePolicy and DeletionGuard");
+            case "ApproverRoster" -> Optional.of(new Blank<>(new ApproverRoster(), RosterSpec.class));
+            case "ChangeRepository" -> Optional.of(new Blank<>(new ChangeRepository(), RepositorySpec.class));
+            case "InfrastructureStack" -> Optional.of(new Blank<>(new InfrastructureStack(), StackSpec.class));
+            case "ChangePolicy" -> Optional.of(new Blank<>(new ChangePolicy(), PolicySpec.class));
+            case "DeletionGuard" -> Optional.of(new Blank<>(new DeletionGuard(), GuardSpec.class));
+
+            default -> Optional.empty();
         };
     }
 
-    private static <S, T> CustomResource<S, T> filled(
-            CustomResource<S, T> object, Class<S> spec, String where, JsonNode document) throws Unreadable {
-        object.setMetadata(value(document.path("metadata"), ObjectMeta.class, where + ", metadata"));
-        if (object.getMetadata().getName() == null) {
-            throw new Unreadable(where + ": metadata.name is missing");
-        }
-        object.setSpec(value(document.path("spec"), spec, where + ", spec"));
-        return object;
+    private static <T> T valid(String file, Parsed<T> parsed) throws Unreadable {
+        return switch (parsed) {
+            case Parsed.Ok<T>(var value) -> value;
+            case Parsed.Bad<T>(var reason) -> throw new Unreadable(file + ", " + reason);
+        };
     }
 
-    private static <T> T value(JsonNode node, Class<T> type, String where) throws Unreadable {
-        if (!node.isObject()) {
-            throw new Unreadable(where + ": expected fields");
-        }
-        try {
-            return CanonicalSettings.JSON.treeToValue(node, type);
-        } catch (JsonProcessingException e) {
-            throw new Unreadable(WrongField.words(where, e));
-        }
+    private static Unreadable wrong(String file, LocatedDocument document, String field, String message) {
+        return new Unreadable(file + ", " + document.explain(new FieldProblem(field, message)));
     }
 }

@@ -17,8 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The one reader of settings files: several documents, empty documents and {@code kind: List}, as {@code kubectl apply} takes them.
@@ -32,25 +31,41 @@ public final class YamlDocuments {
 
     private static final Set<String> TOP = Set.of("apiVersion", "kind", "metadata", "spec", "status");
 
-    /** SnakeYAML's message names the start of the construct, then the place of the problem, then the problem. */
-    private static final Pattern LINE = Pattern.compile("(?m)^ in '[^']*', line (\\d{1,9}), column");
-
     private YamlDocuments() {}
 
     /** The objects in a file, or the line and the cause of a syntax error. */
     public static Parsed<List<JsonNode>> read(String text) {
-        List<JsonNode> objects = new ArrayList<>();
+        return located(text)
+                .then(all -> new Parsed.Ok<>(
+                        all.stream().map(LocatedDocument::tree).collect(Collectors.toCollection(ArrayList::new))));
+    }
+
+    /** Why a file could not be bound to a record, with the line and the field. */
+    public static String whyNot(Class<? extends Record> type, String text) {
+        return switch (located(text)) {
+            case Parsed.Bad<List<LocatedDocument>>(var reason) -> reason;
+            case Parsed.Ok<List<LocatedDocument>>(var all) ->
+                all.stream()
+                        .flatMap(one -> FieldSchema.of(type).problem(one.tree(), "").map(one::explain).stream())
+                        .findFirst()
+                        .orElse("its first document is empty");
+        };
+    }
+
+    /** Like {@link #read}, with each object's place in the file. */
+    public static Parsed<List<LocatedDocument>> located(String text) {
+        List<LocatedDocument> objects = new ArrayList<>();
         try (YAMLParser parser = parser(text)) {
             Optional<String> alias = alias(text);
             if (alias.isPresent()) {
                 return new Parsed.Bad<>(alias.get());
             }
-            while (parser.nextToken() != null) {
-                collect(YAML.readTree(parser), objects);
+            for (int index = 0; parser.nextToken() != null; index++) {
+                collect(new LocatedDocument(YAML.readTree(parser), text, index, ""), objects);
             }
             return new Parsed.Ok<>(objects);
         } catch (JsonProcessingException e) {
-            return new Parsed.Bad<>(explain(e, text));
+            return new Parsed.Bad<>(YamlMistake.of(e, text).message());
         } catch (IOException e) {
             throw new UncheckedIOException("a text in memory cannot be read", e);
         }
@@ -69,12 +84,16 @@ public final class YamlDocuments {
         return YAML.getFactory().createParser(new WholeCharacters(text));
     }
 
-    private static void collect(JsonNode document, List<JsonNode> into) {
+    private static void collect(LocatedDocument found, List<LocatedDocument> into) {
+        JsonNode document = found.tree();
         if (document.path("kind").asText().endsWith("List")
                 && document.path("items").isArray()) {
-            document.path("items").forEach(item -> collect(item, into));
+            for (int i = 0; i < document.get("items").size(); i++) {
+                String root = FieldProblem.child(found.root(), "items[" + i + "]");
+                collect(new LocatedDocument(document.get("items").get(i), found.text(), found.index(), root), into);
+            }
         } else if (!document.isNull() && !"".equals(document.textValue())) {
-            into.add(document);
+            into.add(found);
         }
     }
 
@@ -91,30 +110,6 @@ public final class YamlDocuments {
             }
         }
         return Optional.empty();
-    }
-
-    private static String explain(JsonProcessingException problem, String text) {
-        String message = problem.getOriginalMessage();
-        Matcher places = LINE.matcher(message);
-        int number = problem.getLocation() == null ? 1 : problem.getLocation().getLineNr();
-        while (places.find()) {
-            number = Integer.parseInt(places.group(1));
-        }
-        String line = text.lines().skip(Math.max(0, number - 1)).findFirst().orElse("");
-        String cause = message.lines()
-                .filter(one -> !one.isBlank() && !one.startsWith(" "))
-                .reduce((first, last) -> last)
-                .orElse("this is not YAML");
-        if (cause.contains("(TAB)") || line.matches(" *\t.*")) {
-            cause = "a tab is not allowed here; indent YAML with spaces";
-        } else if (text.contains(":\u00a0")) {
-            cause += "; the file has a non-breaking space after a colon, where YAML needs a plain one";
-        } else if (message.contains("flow sequence") && line.matches(".*\\w\\[.*")) {
-            cause = "an address with an index must be quoted in a [...] list, as in ['aws_db_instance.orders[0]']";
-        } else if (message.contains("alias")) {
-            cause = "a value that starts with * is a YAML alias; quote it, as in '*.orders'";
-        }
-        return "line " + number + ": " + Excerpt.marked(cause, 200);
     }
 
     /** SnakeYAML 2.5 throws if a full buffer ends in the middle of a surrogate pair, such as an emoji, so no read fills it. */

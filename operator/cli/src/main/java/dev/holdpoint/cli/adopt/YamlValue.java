@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.settings.YamlMistake;
 import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -38,11 +38,9 @@ public record YamlValue(String file, Node node) {
                     .composeAll(new StringReader(basicPlane(text)))
                     .iterator();
             return of(file, documents.hasNext() ? documents.next() : null);
-        } catch (MarkedYAMLException e) {
-            throw new AdoptionException(
-                    file + ":" + (e.getProblemMark().getLine() + 1) + ": " + e.getProblem() + "; correct the YAML");
         } catch (YAMLException e) {
-            throw new AdoptionException(file + ": " + e.getMessage() + "; correct the YAML");
+            YamlMistake mistake = YamlMistake.of(e, text);
+            throw new AdoptionException(file + ":" + mistake.line() + ": " + mistake.cause() + "; correct the YAML");
         }
     }
 
@@ -80,7 +78,7 @@ public record YamlValue(String file, Node node) {
 
     public Map<String, YamlValue> entries() {
         if (node != null && !isMapping()) {
-            throw wrong("expected a mapping");
+            throw wrong("expected a mapping, such as {name: value}");
         }
         Map<String, YamlValue> entries = new LinkedHashMap<>();
         tuples().forEach((key, entry) -> entries.put(key, of(file, entry.getValueNode())));
@@ -153,7 +151,7 @@ public record YamlValue(String file, Node node) {
                         .map(item -> of(file, item))
                         .filter(YamlValue::isPresent)
                         .toList();
-            default -> throw wrong("expected a list");
+            default -> throw wrong("expected a list, such as [a, b]");
         };
     }
 

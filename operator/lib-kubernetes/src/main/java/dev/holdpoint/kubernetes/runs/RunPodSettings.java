@@ -1,6 +1,7 @@
 package dev.holdpoint.kubernetes.runs;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.Stalled;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * The chart's values below {@code runs}, which apply to every run pod. The admission policies pin the node selector and the
@@ -55,10 +57,19 @@ record RunPodSettings(
             return new ObjectMapper().readValue(installation.runPods(), RunPodSettings.class);
         } catch (JsonProcessingException e) {
             throw new Stalled(
-                    Installation.RUN_PODS + " cannot be read: " + e.getOriginalMessage()
+                    Installation.RUN_PODS + " cannot be read: "
+                            + field(e) + " is unknown or has the wrong type"
                             + "; correct the chart's values below `runs` and install again",
                     e);
         }
+    }
+
+    private static String field(JsonProcessingException failure) {
+        List<JsonMappingException.Reference> path =
+                failure instanceof JsonMappingException mapping ? mapping.getPath() : List.of();
+        return path.stream()
+                .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
+                .collect(Collectors.joining("", "runs", ""));
     }
 
     /** Adds everything but the resources to the Job's pod, and returns the same Job. */

@@ -126,6 +126,6 @@ class RunPodSettingsTest {
     void an_unknown_setting_is_named() {
         assertThatThrownBy(() -> containers("{\"nodeName\": \"mine\"}", Orders.order(RunKind.PLAN)))
                 .isInstanceOf(Stalled.class)
-                .hasMessageContainingAll("HOLDPOINT_RUN_PODS", "nodeName");
+                .hasMessageContainingAll("HOLDPOINT_RUN_PODS", "runs.nodeName is unknown");
     }
 }

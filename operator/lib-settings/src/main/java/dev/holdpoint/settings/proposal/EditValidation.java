@@ -15,15 +15,11 @@ import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.CrdSchema;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Finds why a document cannot follow the settings in force, regardless of its signatures. */
 final class EditValidation {
-    private static final Map<String, CrdSchema> SCHEMAS = new ConcurrentHashMap<>();
-
     private EditValidation() {}
 
     /** Checks the document alone. */
@@ -34,7 +30,7 @@ final class EditValidation {
         if (!object.getMetadata().getName().matches("[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?")) {
             return Optional.of("its name must have at most 63 lower-case letters, digits, hyphens and dots");
         }
-        CrdSchema schema = SCHEMAS.computeIfAbsent(object.getKind(), CrdSchema::of);
+        CrdSchema schema = CrdSchema.of(object.getKind());
         JsonNode spec = CanonicalSettings.fields(object)
                 .set(
                         "signatures",
