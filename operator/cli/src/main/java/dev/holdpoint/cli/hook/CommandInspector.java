@@ -118,7 +118,10 @@ final class CommandInspector {
                 // Editors and linters also take a script's name.
                 boolean byName =
                         i == 0 || before.matches("--|-File") || !program.contains(".") || followsInterpreter(words, i);
-                denial = GuardedTools.check(program, ProgramArguments.startingAt(rest, 1), input)
+                denial = GuardedTools.check(
+                                program,
+                                TextArguments.withoutTestSelectors(program, ProgramArguments.startingAt(rest, 1)),
+                                input)
                         .filter(found ->
                                 found.kind() != Kind.UNKNOWN_SUBCOMMAND && (byName || found.kind() != Kind.TASK));
                 if (denial.isPresent() && exemptions.grant(denial.get(), rest, wrappers)) {

@@ -1,5 +1,7 @@
 package dev.holdpoint.cli.hook;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 /** Tells text from commands in the arguments of a program. A program that is not listed here may start any of its arguments. */
@@ -22,6 +24,10 @@ final class TextArguments {
             Set.of(("-m -t -s -b -p -k -q --message --title --body --reason --description"
                             + " --text --summary --subject --prompt --query --grep --filter --search --name")
                     .split(" "));
+
+    /** Tools after which folders are named, and which have no {@code -k} or {@code -m} without a value. */
+    private static final Set<String> NAME_FOLDERS =
+            Set.of("cdk", "aws-cdk", "cdktf", "pulumi", "terragrunt", "sam", "serverless");
 
     private TextArguments() {}
 
@@ -49,12 +55,29 @@ final class TextArguments {
         if (program.equals("holdpoint")) {
             return !before.equals("-n") && !before.equals("--namespace");
         }
-        if (program.equals("pulumi")) {
-            return !firstArgument.equals("-k");
-        }
+
         return !Set.of("terraform", "tofu", "opentofu", "tf", "infra").contains(program)
                 || !firstArgument.startsWith("-")
                 || firstArgument.equals("--")
                 || firstArgument.startsWith("-chdir");
+    }
+
+    /** In {@code pytest infra/cdk -k deploy}, the last word selects tests and is no subcommand. */
+    static List<String> withoutTestSelectors(String program, List<String> arguments) {
+        if (!NAME_FOLDERS.contains(program)) {
+            return arguments;
+        }
+        List<String> kept = new ArrayList<>();
+        int next = 0;
+        while (ProgramArguments.at(arguments, next).startsWith("-")) {
+            String option = arguments.get(next++);
+            if (option.matches("-[qvx]*[km]")) {
+                next++;
+            } else {
+                kept.add(option);
+            }
+        }
+        kept.addAll(ProgramArguments.startingAt(arguments, next));
+        return kept;
     }
 }
