@@ -4,6 +4,7 @@ import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.EngineUpgrades;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
+import dev.holdpoint.core.plan.CommittedLock;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.VersionRange;
 import dev.holdpoint.review.scan.EngineReleases;
@@ -42,9 +43,17 @@ final class EngineChoice {
 
     private record Release(EngineName name, String version) {}
 
-    EngineChoice(ToolVersions pins, Optional<EngineSpec> given, Collection<Deployment> all, RootDiscovery found) {
+    EngineChoice(
+            ToolVersions pins,
+            Optional<EngineSpec> given,
+            Collection<Deployment> all,
+            RootDiscovery found,
+            RepositoryIndex index) {
         this.pins = pins;
         this.given = given;
+        if (given.isEmpty()) {
+            all.forEach(one -> followLockFile(one, index));
+        }
         this.usual = all.stream()
                 .flatMap(one -> exactPin(one, found).stream())
                 .filter(it -> isSupported(it.name(), it.version()))
@@ -54,6 +63,26 @@ final class EngineChoice {
                 .sorted(Map.Entry.<Release, Long>comparingByValue().reversed())
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** OpenTofu's lock file outweighs a pin of Terraform, unless the root module's own folder has that pin. */
+    private void followLockFile(Deployment deployment, RepositoryIndex index) {
+        boolean isOpenTofus = index.body(CommittedLock.path(deployment.path)).stream()
+                .flatMap(lock -> lock.blocks("provider").stream())
+                .anyMatch(provider -> provider.label(0).startsWith("registry.opentofu.org/"));
+        if (!isOpenTofus || deployment.engine.isPresent()) {
+            return;
+        }
+        Optional<String> terraformPin = request(deployment)
+                .filter(it -> it.name() == EngineName.Terraform)
+                .map(it -> it.pin().file());
+        if (terraformPin
+                .filter(file -> RepoPaths.parent(file).equals(deployment.path))
+                .isEmpty()) {
+            deployment.engine = Optional.of(EngineName.OpenTofu);
+            terraformPin.ifPresent(file -> deployment.notes.add(file
+                    + " pins Terraform, but OpenTofu wrote this root module's lock file. To choose, pass --engine."));
+        }
     }
 
     private Optional<Release> exactPin(Deployment deployment, RootDiscovery found) {

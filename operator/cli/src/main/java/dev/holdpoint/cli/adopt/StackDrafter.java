@@ -60,7 +60,7 @@ final class StackDrafter {
         this.found = found;
         this.options = options;
         this.pins = new ToolVersions(file -> index.text(file).flatMap(Parsed::ok));
-        this.engines = new EngineChoice(pins, options.engine().map(EngineChoice::parse), all.values(), found);
+        this.engines = new EngineChoice(pins, options.engine().map(EngineChoice::parse), all.values(), found, index);
     }
 
     StackDraft draft(String name, Deployment deployment) {

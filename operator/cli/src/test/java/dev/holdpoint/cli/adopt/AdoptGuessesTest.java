@@ -276,4 +276,24 @@ final class AdoptGuessesTest {
         assertThat(run.stack("mail-prod").path("reasons").findValuesAsText("rule"))
                 .isEqualTo(hidden ? List.of("scan-hidden-text") : List.of());
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            opentofu.org | other/.terraform-version | 1.9.8                                       | OpenTofu
+            opentofu.org | .terraform-version       | 1.9.8                                       | OpenTofu
+            opentofu.org | app/versions.tf          | terraform { required_version = "~> 1.9.0" } | OpenTofu
+            opentofu.org | app/versions.tf          | terraform { required_version = "1.9.1" }    | OpenTofu
+            opentofu.org | app/.terraform-version   | 1.9.8                                       | Terraform
+            terraform.io | other/.terraform-version | 1.9.8                                       | Terraform
+            """)
+    void a_lock_file_of_opentofu_chooses_the_engine(String registry, String file, String text, EngineName engine)
+            throws Exception {
+        String lock = "provider \"registry." + registry + "/hashicorp/aws\" {\n  version = \"6.46.0\"\n}\n";
+
+        AdoptRun run =
+                adopt("app/main.tf", ROOT, "other/main.tf", ROOT, "app/.terraform.lock.hcl", lock, file, text + "\n");
+
+        assertThat(run.spec("app").engine.name).isEqualTo(engine);
+        assertThat(run.needs("app")).noneMatch(need -> need.startsWith("tool"));
+    }
 }
