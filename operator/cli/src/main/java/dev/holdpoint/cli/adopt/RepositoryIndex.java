@@ -49,6 +49,7 @@ public final class RepositoryIndex {
     private final Set<String> unreadable = new TreeSet<>();
 
     private UntrackedFiles workingCopy = UntrackedFiles.NONE;
+    private Optional<RepositoryIndex> base = Optional.empty();
 
     private RepositoryIndex(Path root, Set<String> ignored) {
         this.ignored = ignored;
@@ -66,6 +67,20 @@ public final class RepositoryIndex {
     public RepositoryIndex with(UntrackedFiles copy) {
         workingCopy = copy;
         return this;
+    }
+
+    /** Marks this checkout as a commit that is not merged into the given one. */
+    public RepositoryIndex proposedOn(RepositoryIndex baseBranch) {
+        base = Optional.of(baseBranch);
+        return this;
+    }
+
+    /** Whether the base branch has no configuration in this folder yet. */
+    boolean isProposed(String folder) {
+        return base.filter(it -> it.paths().stream()
+                        .noneMatch(path -> RepoPaths.parent(path).equals(folder)
+                                && CONFIGURATION.matcher(RepoPaths.name(path)).matches()))
+                .isPresent();
     }
 
     UntrackedFiles workingCopy() {

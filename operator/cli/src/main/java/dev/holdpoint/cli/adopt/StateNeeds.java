@@ -77,12 +77,14 @@ final class StateNeeds {
                 && draft.spec.workspace == null;
         draft.stateAddress = unnamed ? Optional.empty() : address(draft, type, settings, workspace(draft));
         String usual = RepoPaths.child(draft.spec.path, "terraform.tfstate");
+        boolean neverApplied =
+                type.equals("local") && index.isProposed(draft.spec.path) && !index.has(settings.get("path"));
         if (draft.localState.isPresent()) {
             draft.ownState = Optional.of("local "
                     + LocalPaths.relative(
                             index.workingCopy().root(), draft.localState.get().file()));
             draft.need(NeedKind.STATE, draft.ownState.get(), "`holdpoint install` offers to import it.");
-        } else if (backend.isPresent()
+        } else if ((backend.isPresent() && !neverApplied)
                 || (index.isOnDisk(usual) && index.workingCopy().file(usual).isEmpty())) {
             toImport(draft, draft.stateAddress.orElse(type));
         }

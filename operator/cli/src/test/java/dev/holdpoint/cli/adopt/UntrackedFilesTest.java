@@ -54,9 +54,12 @@ class UntrackedFilesTest {
     }
 
     private List<DraftedStack> drafts() throws IOException {
+        return drafts(RepositoryIndex.of(root, CheckoutStatus.of(root).ignored()));
+    }
+
+    private List<DraftedStack> drafts(RepositoryIndex index) {
         return Adoption.preview(
-                        RepositoryIndex.of(root, CheckoutStatus.of(root).ignored())
-                                .with(CheckoutStatus.workingCopy(root).orElseThrow()),
+                        index.with(CheckoutStatus.workingCopy(root).orElseThrow()),
                         new AdoptOptions(
                                 "infra",
                                 List.of("production"),
@@ -250,5 +253,25 @@ class UntrackedFilesTest {
 
         assertThat(stack.localState()).isEmpty();
         assertThat(stack.spec().existingState).startsWith("s3 ");
+    }
+
+    @Test
+    void a_local_backend_that_the_base_branch_lacks_needs_an_import_only_if_its_state_exists() throws IOException {
+        String local = "terraform {\n  backend \"local\" {}\n}\nresource \"terraform_data\" \"it\" {}\n";
+        write("merged/main.tf", local);
+        write("fresh/README.md", "");
+        RepositoryIndex base = RepositoryIndex.of(root, Set.of());
+        write("merged/more.tf", "");
+        write("fresh/main.tf", local);
+        write("tried/main.tf", local);
+        state("tried/terraform.tfstate", "1.9.8", "registry.terraform.io");
+
+        assertThat(drafts(RepositoryIndex.of(root, CheckoutStatus.of(root).ignored())
+                        .proposedOn(base)))
+                .anyMatch(it ->
+                        it.spec().path.equals("fresh") && it.stack().needs().isEmpty())
+                .filteredOn(it -> it.spec().existingState != null)
+                .extracting(it -> it.spec().path)
+                .containsExactlyInAnyOrder("merged", "tried");
     }
 }
