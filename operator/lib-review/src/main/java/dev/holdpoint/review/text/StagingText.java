@@ -32,11 +32,17 @@ public final class StagingText {
     static String of(InfrastructureChange change) {
         return current(change.getStatus())
                 .filter(any -> SHOWN.contains(change.getStatus().phase))
-                .map(staging -> "\n**Staging: " + headline(staging.state) + ".** "
-                        + MarkdownText.words(String.valueOf(staging.message), MAX_MESSAGE) + "\n"
-                        + destroys(staging)
-                        + (canBeSkipped(change) ? skips(staging) : ""))
+                .map(staging -> summary(staging) + destroys(staging) + (canBeSkipped(change) ? skips(staging) : ""))
                 .orElse("");
+    }
+
+    private static String summary(StagingStatus staging) {
+        // The review's note on the untested inputs says the same, and names them.
+        if (staging.state == StagingState.NotNeeded && staging.untested != null) {
+            return "";
+        }
+        return "\n**Staging: " + headline(staging.state) + ".** "
+                + MarkdownText.words(String.valueOf(staging.message), MAX_MESSAGE) + "\n";
     }
 
     private static String headline(StagingState state) {

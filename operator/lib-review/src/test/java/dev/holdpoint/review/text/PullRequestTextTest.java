@@ -10,6 +10,8 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.QueueStatus;
+import dev.holdpoint.api.StagingState;
+import dev.holdpoint.api.StagingStatus;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.core.approval.Roster;
 import java.util.List;
@@ -203,5 +205,21 @@ class PullRequestTextTest {
                     .hasSizeBetween(580, 600)
                     .contains("## One person must approve", "(https://git.example/REVIEW.md)");
         }
+    }
+
+    @Test
+    void staging_that_is_not_needed_is_left_to_the_note_in_the_review() {
+        InfrastructureChange change = change("prod", Phase.AwaitingApproval);
+        StagingStatus staging = new StagingStatus();
+        staging.round = 1;
+        staging.state = StagingState.NotNeeded;
+        change.getStatus().staging = staging;
+        assertThat(comment(change)).contains("Staging: not needed");
+
+        staging.untested = List.of("live/prod/main.tf");
+        assertThat(comment(change)).doesNotContain("Staging");
+
+        staging.state = StagingState.Passed;
+        assertThat(comment(change)).contains("Staging: passed");
     }
 }
