@@ -84,7 +84,7 @@ class AgentDraftJourneyTest extends OnEmptyCluster {
         JsonNode draft = planned(claude, call(claude, "revise_change", Map.of("change", status(failed, "change"))));
         assertThat(status(draft, "state")).isEqualTo("draft");
         assertThat(status(draft, "requester")).isEqualTo("system:serviceaccount:holdpoint-agents:agent");
-        assertThat(draft.path("diff").asText()).contains(API, "1 -> 3");
+        assertThat(draft.path("diff").asText()).contains(API, "= 1", "= 3");
         return draft;
     }
 

@@ -102,7 +102,7 @@ class CdkJourneyTest extends OnWebapp {
                 .isEqualTo("256");
         assertThat(type("git show origin/main:app.js")).contains("memorySize: 256");
         type(EXPORT + " --check");
-        assertThat(review).contains("tier normal", "Shop/Worker", "128 -> 256");
+        assertThat(review).contains("tier normal", "Shop/Worker", "= 128", "= 256");
     }
 
     private void renameTheTable() throws IOException {

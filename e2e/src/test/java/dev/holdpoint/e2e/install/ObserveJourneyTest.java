@@ -130,7 +130,7 @@ class ObserveJourneyTest {
                 () -> WebappChanges.replace(ada.checkout().resolve("load_balancer.tf"), "/healthz", "/ready"));
         String destructive = pullRequest("no-database", () -> WebappChanges.DATABASE_REMOVAL.edit(ada.checkout()));
         assertThat(review(routine, "0 to add, 1 to change, 0 to destroy"))
-                .contains("tier normal", "\"/healthz\" -> \"/ready\"")
+                .contains("tier normal", "= \"/healthz\"", "= \"/ready\"")
                 .containsIgnoringCase("advice")
                 .doesNotContain("holdpoint approve");
         assertThat(review(destructive, "this plan would be refused"))

@@ -11,8 +11,8 @@ import java.util.List;
 public enum WebappChanges {
     IMAGE_TAG("Deploy release 1.5.0", "webapp:1.4.2", "webapp:1.5.0"),
     FIREWALL_ADDRESS("Allow SSH from the new office", "203.0.113.10/32", "198.51.100.24/32"),
-    DATABASE_VERSION("Upgrade PostgreSQL to 15.13", "engine_version = \"15.12\" -> \"15.13\""),
-    LOG_RETENTION("Keep logs for 90 days", "retention_in_days = 30 -> 90"),
+    DATABASE_VERSION("Upgrade PostgreSQL to 15.13", "engine_version = \"15.12\"", "engine_version = \"15.13\""),
+    LOG_RETENTION("Keep logs for 90 days", "retention_in_days = 30", "retention_in_days = 90"),
     NEW_QUEUE("Add a queue for emails", "aws_sqs_queue.emails", "webapp-emails"),
     RENAME("Rename the alert topic", "aws_sns_topic.topic", "aws_sns_topic.alerts"),
     MODULE_UPGRADE("Upgrade the network module", "1.0.0", "1.1.0", "module.network.aws_route_table.private"),

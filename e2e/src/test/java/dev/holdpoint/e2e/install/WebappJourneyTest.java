@@ -99,7 +99,8 @@ class WebappJourneyTest extends OnWebapp {
         WebappChanges.replace(ada.checkout().resolve("load_balancer.tf"), "/healthz", "/ready");
         String proposed = type(step("propose"));
         String review = review(proposed, "health_check");
-        assertThat(review).contains("tier normal", "0 to add, 1 to change, 0 to destroy", "\"/healthz\" -> \"/ready\"");
+        assertThat(review)
+                .contains("tier normal", "0 to add, 1 to change, 0 to destroy", "= \"/healthz\"", "= \"/ready\"");
         approve(proposed, review);
     }
 

@@ -26,7 +26,7 @@ class FirstChangeTest extends OnSharedInstallation {
         assertThat(ada.type("holdpoint state pull " + stack)).isEqualToIgnoringWhitespace(Files.readString(pulled));
 
         String pull = proposeAndRevise();
-        awaitPlan(pull, "0 to add, 1 to change", "\"v1\" -> \"v3\"");
+        awaitPlan(pull, "0 to add, 1 to change", "= \"v1\"", "= \"v3\"");
         clickApprove(pull, "ada");
         awaitComment(pull, "voter-in-chain");
         assertThat(state("lastOrder")).as("the agent's owner approves nothing").isEqualTo("1");

@@ -145,13 +145,13 @@ class TeamWeekTest extends OnSharedInstallation {
 
     private List<String> adaEditsTwoLinesOfOneFileInTwoPullRequests() throws IOException {
         String cache = open("cache", "More cache", "memory = 256", "memory = 512");
-        awaitPlan(cache, "256 -> 512");
+        awaitPlan(cache, "+ memory = 512");
         edit(file, "memory = 512", "memory = 1024");
         ada.type("git commit -qam 'Even more' && git push -q");
         String worker = open("worker", "More threads", "threads = 4", "threads = 8");
-        assertThat(awaitPlan(cache, "256 -> 1024"))
+        assertThat(awaitPlan(cache, "- memory = 256", "+ memory = 1024"))
                 .isEqualTo(ada.type("git rev-parse " + folder + "-cache").strip());
-        awaitPlan(worker, "4 -> 8");
+        awaitPlan(worker, "+ threads = 8");
 
         clickApprove(cache, "ben", "cleo");
         clickApprove(worker, "ben", "cleo");

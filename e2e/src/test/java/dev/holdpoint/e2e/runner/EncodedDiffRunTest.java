@@ -70,8 +70,10 @@ class EncodedDiffRunTest {
 
         assertThat(review())
                 .contains(
-                        "\"ghcr.io/shop/web:1.0\" -> \"ghcr.io/shop/web:1.1\"",
-                        "\"web-1.0\" -> \"web-1.1\"",
+                        "= \"ghcr.io/shop/web:1.0\"",
+                        "= \"ghcr.io/shop/web:1.1\"",
+                        "= \"web-1.0\"",
+                        "= \"web-1.1\"",
                         "\"LOGIN\"",
                         "value = (sensitive) -> (sensitive)",
                         "input.0.image")
@@ -100,7 +102,7 @@ class EncodedDiffRunTest {
         String wrong = review();
         document(guessing.replace("GUESS", SECRET));
 
-        assertThat(wrong).contains("\"none\" -> \"pear-mouse\"", "(sensitive) -> \"pear-mouse\"");
+        assertThat(wrong).contains("= \"none\"", "= (sensitive)\n+", "= \"pear-mouse\"");
         assertThat(review()).isEqualTo(wrong.replace("pear-mouse", SECRET));
     }
 
@@ -124,7 +126,7 @@ class EncodedDiffRunTest {
           url      = "db://app:hide-12@host"
         }""");
 
-        assertThat(review()).contains("\"web:1\" -> \"web:2\"", "filtered").doesNotContain("hide-", "plum");
+        assertThat(review()).contains("= \"web:1\"", "= \"web:2\"", "filtered").doesNotContain("hide-", "plum");
     }
 
     @Test
@@ -136,7 +138,7 @@ class EncodedDiffRunTest {
         document("{ image = \"web:2\", login = var.phrase }");
 
         assertThat(review())
-                .contains("(sensitive) -> \"web:2\"", "(other keys)")
+                .contains("= (sensitive)\n+", "= \"web:2\"", "(other keys)")
                 .doesNotContain("plum");
     }
 
@@ -201,7 +203,11 @@ class EncodedDiffRunTest {
             stack.file("stacks/shop/terraform.tfvars", "tag = \"1.4.3\"");
 
             assertThat(review())
-                    .contains("amazonaws.com/webapp:1.4.2\"", "amazonaws.com/webapp:1.4.3\"", "\"1.4.2\" -> \"1.4.3\"")
+                    .contains(
+                            "amazonaws.com/webapp:1.4.2\"",
+                            "amazonaws.com/webapp:1.4.3\"",
+                            "= \"1.4.2\"",
+                            "= \"1.4.3\"")
                     .doesNotContain("horse", "hide-", "(other keys)", "LOGIN", "nginx");
         }
     }

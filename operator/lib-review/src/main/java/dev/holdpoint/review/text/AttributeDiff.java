@@ -151,8 +151,13 @@ final class AttributeDiff {
         String shown = sign == CHANGED ? old + " -> " + now : lines.fit(sign == ADDED ? now : old);
         boolean cause = causes.stream().anyMatch(path -> (path + ".").startsWith(at.path() + "."));
         String end = comma(at) + (cause ? " # forces replacement" : "");
-        if (sign == CHANGED && shown.length() > LONGEST_INLINE) {
-            // On one line the new value would be scrolled out of sight.
+        // On one long line the new value would be scrolled out of sight.
+        boolean isLong = shown.length() > LONGEST_INLINE;
+        if (sign == CHANGED && isLong && after instanceof Value.Unknown && !cause && !at.access()) {
+            add(CHANGED, at, lines.fit(old));
+            lines.add(new DiffLine(CHANGED, at.depth() + 1, "", "-> " + now + end));
+        } else if (sign == CHANGED && (isLong || (isOneLine(after) && !old.equals(now)))) {
+            // Only removed and added lines have a colour on every forge.
             add(REMOVED, at, lines.fit(old, now) + comma(at));
             add(ADDED, at, lines.fit(now, old) + end);
         } else {

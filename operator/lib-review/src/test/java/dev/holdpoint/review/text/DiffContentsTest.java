@@ -47,7 +47,7 @@ class DiffContentsTest {
     @CsvSource(delimiter = '|', textBlock = """
             action-arguments-missing | distribution_id = "E1"
             import-unnamed           | (imported from {id = "i-0f00d42", region = "eu-west-3"})
-            plain-setting-masked     | http_tokens = "optional" -> "required"
+            plain-setting-masked     | http_tokens = "required"
             reason-missing           | (destroyed, then created) because it is tainted.
             reason-missing           | (because it is tainted)
             visible-key-hidden       | aws_subnet.private["eu-west-3b"] will be created
@@ -172,5 +172,25 @@ class DiffContentsTest {
                                 "",
                                 Review.LIMIT))
                 .contains("[the complete diff](https://git.example/x/plan.diff)");
+    }
+
+    @Test
+    void an_edited_value_is_red_and_green_and_a_computed_one_is_not() {
+        String plan = """
+                {"format_version": "1.2", "terraform_version": "1.11.4", "errored": false, "resource_changes": [
+                  {"address": "terraform_data.a", "mode": "managed", "type": "terraform_data", "name": "a", "change": {
+                    "actions": ["update"], "after": {"input": {"replicas": 4}}, "after_unknown": {"output": true},
+                    "before": {"input": {"replicas": 2}, "output": {"memory_mb": 1024, "name": "catalog-prod-49769a", "replicas": 2}}}}]}
+                """;
+
+        assertThat(Review.of(Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty())))
+                .contains("""
+                !     input = {
+                -         replicas = 2
+                +         replicas = 4
+                      }
+                !     output = {memory_mb = 1024, name = "catalog-prod-49769a", replicas = 2}
+                !         -> (known after apply)
+                """);
     }
 }

@@ -72,7 +72,7 @@ class GroupTextTest {
                         "Production. Change `agents/net`",
                         "whole Internet",
                         "## Stacks `app`, `dns`",
-                        "desired_count",
+                        "+     desired_count",
                         "For `dns`:",
                         "Only here",
                         "### How to approve",
@@ -80,7 +80,7 @@ class GroupTextTest {
                         "holdpoint approve agents/net")
                 .doesNotContain("Each of the others", "Stack net");
         assertThat(List.of(
-                        "desired_count",
+                        "+     desired_count",
                         "One person must",
                         "### Notes",
                         "How to approve",
@@ -121,7 +121,7 @@ class GroupTextTest {
                         "**Applied, not merged** · 2 stacks",
                         "resolve the conflict",
                         "as it was reviewed",
-                        "desired_count")
+                        "+     desired_count")
                 .containsOnlyOnce("resolve the conflict");
     }
 
@@ -136,6 +136,6 @@ class GroupTextTest {
         assertThat(comment)
                 .hasSizeLessThanOrEqualTo(9_000)
                 .containsOnlyOnce("This section is cut")
-                .contains("whole Internet", "desired_count", "holdpoint approve agents/app", "no second person");
+                .contains("whole Internet", "+     desired_count", "holdpoint approve agents/app", "no second person");
     }
 }

@@ -185,7 +185,8 @@ class LossRulesTest {
         assertThat(Review.of(Corpus.model(json.getBytes(StandardCharsets.UTF_8), Optional.empty())))
                 .contains(
                         "body = <<-EOT\n          # (2 unchanged lines hidden)\n-         start b\n+         stop b\n",
-                        "tag = \"one\" -> \"two\"",
+                        "tag = \"one\"",
+                        "tag = \"two\"",
                         "password = (sensitive) -> (sensitive)")
                 .doesNotContain("hunter");
     }

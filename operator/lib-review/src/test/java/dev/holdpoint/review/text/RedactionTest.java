@@ -100,7 +100,8 @@ class RedactionTest {
 
         assertThat(everythingThatLeaves(plan))
                 .contains(
-                        "engine_version = \"15.12\" -> \"15.13\"",
+                        "engine_version = \"15.12\"",
+                        "engine_version = \"15.13\"",
                         "because `engine_version` changes",
                         "s3_import.0.source_version",
                         "\"type\" : \"aws_db_instance\"",

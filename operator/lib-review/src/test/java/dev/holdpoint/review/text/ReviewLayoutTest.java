@@ -197,6 +197,8 @@ class ReviewLayoutTest {
         assertThat(model.redactor().ownSentence("Will be imported as `imported` by aws_s3_bucket.a, `x imported`."))
                 .isEqualTo("Will be imported as `(sensitive)` by aws_s3_bucket.a, `x (sensitive)`.");
         assertThat(model.redactor().sentence("The engine says: imported")).isEqualTo("The engine says: (sensitive)");
-        assertThat(Review.of(model)).contains("\"c\" -> \"(sensitive)\"").doesNotContain("\"imported\"", "imported =");
+        assertThat(Review.of(model))
+                .contains("= \"c\"", "= \"(sensitive)\"")
+                .doesNotContain("\"imported\"", "imported =");
     }
 }

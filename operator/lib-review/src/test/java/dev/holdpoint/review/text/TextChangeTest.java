@@ -103,7 +103,7 @@ class TextChangeTest {
                    "after": {"yaml_body": "a: 2\\nMORE", "yaml_body_parsed": "b: 2\\nMORE"}}}]}
                 """.replace("MORE", comment);
         ReviewModel model = Corpus.model(plan.getBytes(StandardCharsets.UTF_8), Optional.empty(), catalog);
-        assertThat(Review.of(model)).contains("as the verdict reads it = 1 -> 2");
+        assertThat(Review.of(model)).contains("as the verdict reads it = 1", "as the verdict reads it = 2");
         assertThat(PlanSummary.of(model)).isNotEmpty();
         assertThat(read).filteredOn(text -> text.length() > 300).hasSize(6).doesNotHaveDuplicates();
     }

@@ -125,7 +125,7 @@ class WideGroupTextTest {
                         "## " + (stacks - 11) + " stacks with the same changes",
                         "Production.",
                         "holdpoint approve 7 --plan ")
-                .containsOnlyOnce("desired_count")
+                .containsOnlyOnce("+     desired_count")
                 .containsOnlyOnce("holdpoint approve")
                 .containsOnlyOnce("`payments-eu-west-005`");
     }
