@@ -3,19 +3,38 @@
 # the same root module. Needs curl, python3 and a running cluster: that of `./holdpoint demo`, or for `aws` that of
 # `./holdpoint dev up --empty`. The second measurement applies one terraform_data resource in each round.
 # usage: bench/path.sh [ROUNDS] [RESOURCES… | aws]
+#
+# With either option it measures ordinary pull requests for several stacks on a distant forge, and installs Holdpoint on the cluster
+# of `./holdpoint dev up --empty` for that.
+# usage: bench/path.sh [--delay MILLISECONDS] [--stacks COUNT[,COUNT…]] [ROUNDS]
 set -euo pipefail
 shopt -s inherit_errexit
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 cache="${HOLDPOINT_CACHE:-$HOME/.cache/holdpoint}"
+need() { echo "$1" >&2; exit 2; }
+
+estate='' delay=0 widths=(1)
+while [[ "${1:-}" = --* ]]; do
+  if [[ "$1 ${2:-}" =~ ^--delay\ [0-9]+$ ]]; then
+    delay="$2"
+  elif [[ "$1 ${2:-}" =~ ^--stacks\ [1-9][0-9]*(,[1-9][0-9]*)*$ ]]; then
+    IFS=, read -ra widths <<<"$2"
+  else
+    need "expected options such as: --delay 250 --stacks 1,12"
+  fi
+  estate=modules
+  shift 2
+done
 rounds="${1:-5}"
 shift || true
-if [ "${1:-}" = aws ]; then
+if [ "$estate" = modules ]; then
+  [[ $# = 0 && "$rounds" =~ ^[1-9][0-9]*$ ]] || need "only the number of rounds may follow --delay and --stacks"
+elif [ "${1:-}" = aws ]; then
   estate=webapp counts=(1) pools=(2) settle=30 warmups=2
 else
   estate=shop counts=("${@:-1000}") pools=(0 2) settle=5 warmups=3
 fi
 
-need() { echo "$1" >&2; exit 2; }
 newest() { ls -dt "$cache"/tools/conda/$1 | head -1; }
 now() { date +%s%3N; }
 random() { od -An -N16 -tx1 /dev/urandom | tr -d ' \n'; }
@@ -38,8 +57,12 @@ gitea="$(newest 'gitea-*/bin/gitea')"
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 . "$here/bench/path/$estate.sh"
-. "$here/bench/path/holdpoint.sh"
 . "$here/bench/path/atlantis.sh"
+if [ "$estate" = modules ]; then
+  . "$here/bench/path/pull-requests.sh"
+  exit
+fi
+. "$here/bench/path/holdpoint.sh"
 trap 'atlantis_down; remove_webhooks; rm -rf "$work"' EXIT
 
 # A copy of the example with a lock file, and with an applied state outside it.

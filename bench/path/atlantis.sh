@@ -18,17 +18,32 @@ clone() { git -C "$peer/clone" -c user.name=bench -c user.email=bench@example.or
 
 push() { clone push -q origin "$1" 2>"$peer/push.log" || { cat "$peer/push.log" >&2; exit 1; }; }
 
+proxy_up() { # PRODUCT URL FORGE_URL [OPTION...]
+  python3 "$here/bench/path/proxy.py" --delay "$delay" --log "$work/$1.requests" "${@:2}" &
+  peers+=($!)
+  until [ -e "$work/$1.requests" ]; do
+    kill -0 "${peers[-1]}" 2>/dev/null || need "the proxy cannot listen on $2"
+    sleep 0.1
+  done
+}
+
 gitea_up() {
   local port
   port="$(free_port)"
   forge_url="http://127.0.0.1:$port"
+  # Atlantis clones from the URL in the webhook, so Gitea must name the proxy as its own address.
+  public_url="$forge_url"
+  if [ "$estate" = modules ]; then
+    public_url="http://127.0.0.1:$(free_port)"
+    proxy_up atlantis "$public_url" "$forge_url"
+  fi
   cat >"$peer/app.ini" <<INI
 I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
 WORK_PATH = $peer/gitea
 [server]
 HTTP_ADDR = 127.0.0.1
 HTTP_PORT = $port
-ROOT_URL = $forge_url/
+ROOT_URL = $public_url/
 DISABLE_SSH = true
 [database]
 DB_TYPE = sqlite3
@@ -64,7 +79,7 @@ atlantis_up() {
   secret="$(random)"
   env "HOME=$peer" "PATH=$peer/bin:$PATH" "ATLANTIS_GITEA_TOKEN=$forge_token" \
     "ATLANTIS_GITEA_WEBHOOK_SECRET=$secret" "$atlantis" server --port "$port" --data-dir "$peer/atlantis" \
-    --gitea-base-url "$forge_url" --gitea-user bench --repo-allowlist '127.0.0.1*' \
+    --gitea-base-url "$public_url" --gitea-user bench --repo-allowlist '127.0.0.1*' \
     --default-tf-distribution "$distribution" --tf-download=false --disable-repo-locking \
     --use-tf-plugin-cache=true --automerge >"$peer/atlantis.log" 2>&1 &
   peers+=($!)
