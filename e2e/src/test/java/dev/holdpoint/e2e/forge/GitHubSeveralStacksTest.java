@@ -58,14 +58,16 @@ class GitHubSeveralStacksTest extends SeveralStacksContract {
                 () -> hosted.comments(number).toString().contains(page.url()));
 
         stacks.restart();
+        workForSixSeconds();
         hosted.review("carl", extra, HostedRepository.ReviewAction.APPROVE);
+        workForSixSeconds();
+        assertThat(hosted.page(extra).state()).as("before the periodic check").isEqualTo(PullRequestState.Merged);
         stacks.workUntil(
                 "the follow-up and the cleanup",
                 () -> !stacks.changes(number, 2).isEmpty()
                         && git("for-each-ref", "refs/heads/holdpoint/_pr").isEmpty()
                         && Set.of(Phase.Refused, Phase.AwaitingApproval)
                                 .contains(phases(2).get("dns")));
-        assertThat(hosted.page(extra).state()).isEqualTo(PullRequestState.Merged);
         assertThat(git("diff", "--name-only", base, "main")).isEqualTo(MODULE);
         assertThat(phases(2)).containsOnlyKeys("dns");
         assertThat(stacks.changes(number, 1).values())
@@ -79,5 +81,11 @@ class GitHubSeveralStacksTest extends SeveralStacksContract {
         assertThat(git("diff", "--name-only", base, "main").lines()).containsExactly("dns/record.tf", MODULE);
         assertThat(hosted.pullRequests()).containsExactlyInAnyOrder(number, extra);
         verifyLedger();
+    }
+
+    private void workForSixSeconds() throws Exception {
+        for (int polls = 0; polls < 3; polls++) {
+            stacks.work();
+        }
     }
 }

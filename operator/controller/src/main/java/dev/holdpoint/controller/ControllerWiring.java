@@ -119,7 +119,7 @@ public final class ControllerWiring {
                         shared,
                         merges,
                         next,
-                        pullRequestRole.merge(),
+                        pullRequestRole.merge(this::wake),
                         splitter),
                 reporter,
                 successions,

@@ -1,5 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.flow.pullrequest.MergeFlow;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.MergeStep;
@@ -12,6 +13,7 @@ import dev.holdpoint.ports.Forge.CommitStatus;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.PrunedItemStore;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.AppliedCommit;
@@ -20,12 +22,14 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Runs {@link MergeFlow} for an applied change, and performs its steps. */
 public final class PullRequestMerge {
     private final PullRequestDependencies parts;
+    private final Consumer<InfrastructureChange> wake;
 
     /** By pull request, the head that the forge last refused. A restart costs one more attempt. */
     private final BoundedCache<String> refused = new BoundedCache<>();
@@ -33,7 +37,9 @@ public final class PullRequestMerge {
     /** By pull request, the head for which reviews were requested. */
     private final BoundedCache<String> requested = new BoundedCache<>();
 
-    PullRequestMerge(PullRequestDependencies parts) {
+    /** @param wake has the controller try the merge again */
+    PullRequestMerge(PullRequestDependencies parts, Consumer<InfrastructureChange> wake) {
+        this.wake = wake;
         this.parts = parts;
     }
 
@@ -89,7 +95,13 @@ public final class PullRequestMerge {
                                 new CommitStatus(CommitStatus.State.SUCCESS, description, pull.url()));
                 yield Reply.DONE;
             }
-            case MergeStep.OnExtra(var inner) -> perform(inner, seen, seen.extra.get()::pull);
+            case MergeStep.OnExtra(var inner) -> {
+                // The first such step comes before the reviews are read, so none is missed.
+                InfrastructureChange outline = PrunedItemStore.of(context.change());
+                parts.poller()
+                        .onNextUpdate(seen.forge(), seen.extra.get().pull().number(), () -> wake.accept(outline));
+                yield perform(inner, seen, seen.extra.get()::pull);
+            }
             case MergeStep.Last last -> Reply.DONE;
         };
     }

@@ -83,8 +83,8 @@ public final class PullRequestRole implements Role {
     }
 
     /** Merges applied changes for the controller. */
-    public PullRequestMerge merge() {
-        return new PullRequestMerge(parts);
+    public PullRequestMerge merge(Consumer<InfrastructureChange> wake) {
+        return new PullRequestMerge(parts, wake);
     }
 
     /** Differs whenever the change's pull request may need an update. */

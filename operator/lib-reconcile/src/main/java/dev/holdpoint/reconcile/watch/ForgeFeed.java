@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** The state of polling one forge. {@link ForgePoller} holds this object's lock while it reads or changes the settled changes. */
@@ -36,6 +37,9 @@ final class ForgeFeed {
 
     /** The observations that are still in use. */
     final Set<ObservedForge> observations = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /** By pull request, the task that its next update runs. */
+    final Map<Long, Runnable> awaited = new ConcurrentHashMap<>();
 
     volatile Optional<Instant> cursor = Optional.empty();
     volatile Optional<Instant> failingSince = Optional.empty();

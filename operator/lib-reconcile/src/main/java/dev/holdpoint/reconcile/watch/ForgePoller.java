@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -145,6 +146,11 @@ public final class ForgePoller implements Runnable {
                 forge, any -> new ForgeFeed(checkpoints.flatMap(it -> it.read(forge)), clock.instant()));
     }
 
+    /** Runs a task once, when a poll next reports an update of this pull request. It replaces an earlier task, and starts no polling. */
+    public void onNextUpdate(Forge forge, long number, Runnable task) {
+        feed(forge).awaited.put(number, task);
+    }
+
     /** Keeps watching a change; returns false if it is not watched. */
     public boolean renew(InfrastructureChange change) {
         return watched.renew(change).isPresent();
@@ -239,6 +245,10 @@ public final class ForgePoller implements Runnable {
                     .toList();
         }
         woken.forEach(one -> wake.accept(one.change));
+        activity.changed().stream()
+                .map(feed.awaited::remove)
+                .filter(Objects::nonNull)
+                .forEach(Runnable::run);
         subscribers.deliver(forge, activity.changed());
         checkpoints
                 .filter(any -> feed.isSaveDue(clock.instant()))

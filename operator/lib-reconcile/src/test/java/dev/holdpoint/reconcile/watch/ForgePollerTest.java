@@ -104,6 +104,17 @@ class ForgePollerTest {
     }
 
     @Test
+    void an_update_runs_the_last_task_for_its_pull_request_once() {
+        settle();
+        poller.onNextUpdate(forge, 7, () -> woken.add("replaced"));
+        poller.onNextUpdate(forge, 7, () -> woken.add("merger"));
+
+        assertThat(poll(8L)).isEmpty();
+        assertThat(poll(7L)).containsExactly("merger");
+        assertThat(poll(7L)).isEmpty();
+    }
+
+    @Test
     void one_change_a_minute_is_read_again_and_each_gets_its_turn() {
         settle();
         clock.pass(Duration.ofMinutes(9));
