@@ -129,6 +129,7 @@ final class PendingRuns implements Runs {
     @Override
     public void discardEndedApply(String changeUid) {
         jobs.keySet().removeIf(key -> key.changeUid().equals(changeUid) && key.kind() == RunKind.APPLY);
+        pods.keySet().retainAll(jobs.keySet());
         waiting.removeIf(run -> !jobs.containsKey(key(run)));
     }
 
@@ -154,9 +155,13 @@ final class PendingRuns implements Runs {
     @Override
     public void dismiss() {}
 
+    /** Only applies: the test decides how many renders wait. */
     @Override
     public List<UnderWay> underWay(RunKind kind, String asker) {
-        return List.of();
+        return waiting.stream()
+                .filter(run -> kind == RunKind.APPLY && run.kind() == kind)
+                .map(run -> new UnderWay(run.change().uid, jobs.get(key(run)).made()))
+                .toList();
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.Judgement;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.Objection;
-import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
@@ -78,7 +77,6 @@ final class ControllerObserver {
             BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits) {
         this.changes = changes;
         this.splits = splits;
-        this.ends = new EndObserver(ports.runs(), parts, changes, splits);
         this.ports = ports;
         this.contextLoader = new ChangeContextLoader(ports);
         this.branches = parts.branches();
@@ -86,6 +84,7 @@ final class ControllerObserver {
         this.rounds = parts.rounds();
         this.reports = parts.reports();
         this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
+        this.ends = new EndObserver(ports.runs(), applies, parts, changes, splits);
         this.elsewhere = new HeldElsewhere(ports);
         this.uploads = new UploadCheck(ports.stateStore(), ports.rounds());
         this.neighbours = parts.neighbours();
@@ -213,10 +212,7 @@ final class ControllerObserver {
                     context, branch.standing().orElseThrow(), ports.clock().instant()));
         }
         facts.apply = apply(context, stage, round);
-        // Finding the queue position reads all changes, and a started apply is no longer queued.
-        facts.lane = stage == FlowPhase.APPROVED && facts.apply instanceof ApplyRun.NotStarted
-                ? neighbours.lane(context)
-                : StackQueue.atWork(context).orElseGet(QueuePosition.Clear::new);
+        facts.lane = neighbours.position(context, stage, facts.apply);
         facts.replan = neighbours.replanTurn(context.change());
         facts.turn = turns.turn(context.change(), PlanTurns.isStackFree(stage, facts.lane));
         return new ControllerObservation(

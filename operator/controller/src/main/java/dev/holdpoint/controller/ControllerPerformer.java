@@ -123,6 +123,10 @@ final class ControllerPerformer {
                 });
             }
             case Step.StartApply apply -> missingInput(RunKind.APPLY, seen).orElseGet(() -> startApply(seen));
+            case Step.RequeueApply requeue -> {
+                runs.discardEndedApply(context(seen).uid());
+                yield Outcome.DONE;
+            }
             case Step.Merge merge -> merge(context(seen));
             case Step.CleanUp clean -> cleanUp(context(seen));
             case Step.End end -> end(end, seen.split());

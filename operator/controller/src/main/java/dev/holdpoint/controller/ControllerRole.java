@@ -238,7 +238,7 @@ final class ControllerRole implements Role {
             case PLANNING -> planning(seen);
             case APPLYING -> RequeueIntervals.RUNNING;
             case APPROVED ->
-                seen.lane() instanceof QueuePosition.Busy busy
+                seen.apply() instanceof ApplyRun.NotStarted && seen.lane() instanceof QueuePosition.Busy busy
                         ? switch (busy.cause()) {
                             case ORDER, LOCK, PAUSE -> RequeueIntervals.QUEUED;
                             case CAPACITY -> RequeueIntervals.IN_GROUP;

@@ -13,6 +13,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.OnBase;
+import dev.holdpoint.reconcile.runs.ApplyRuns;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -20,6 +21,7 @@ import java.util.function.BiFunction;
 /** Reads what is left to merge, record and clean up of a change that has ended, for {@link ControllerObserver}. */
 record EndObserver(
         Runs runs,
+        ApplyRuns applies,
         ControllerDependencies parts,
         Changes changes,
         BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits) {
@@ -53,6 +55,8 @@ record EndObserver(
         facts.cleaned |= mergeUnknown && !facts.merged;
         facts.split = splits.apply(context, Optional.empty());
         facts.group = new LazyFact<>(() -> ChangeGroup.flowOf(context, changes));
+        facts.groupQueuedUntil = new LazyFact<>(() ->
+                applies.queuedUntil(ChangeGroup.of(context.change(), changes).changes()));
         return facts.withoutRound(context.change(), parts.successions());
     }
 

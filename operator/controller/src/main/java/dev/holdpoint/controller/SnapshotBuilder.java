@@ -25,6 +25,7 @@ import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,6 +53,7 @@ final class SnapshotBuilder {
     boolean unrecordedRefusal;
     ChangeSplitter.Observation split = ChangeSplitter.Observation.NONE;
     LazyFact<GroupFlow> group = new LazyFact<>(() -> new GroupFlow(List.of()));
+    LazyFact<Optional<Instant>> groupQueuedUntil = new LazyFact<>(Optional::empty);
     LazyFact<Optional<CapabilityGate>> gate = new LazyFact<>(Optional::empty);
     LazyFact<List<String>> unplannedMembers = new LazyFact<>(List::of);
     ReplanTurn replan = ReplanTurn.atOnce();
@@ -122,7 +124,8 @@ final class SnapshotBuilder {
                 mode(status),
                 draft(change),
                 context.filter(ChangeContext::predatesGap).isPresent(),
-                replan);
+                replan,
+                groupQueuedUntil);
     }
 
     /** Whether the status has this round's plan, with the review that the change needs now. */

@@ -7,6 +7,8 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.LinePlace;
@@ -55,8 +57,17 @@ final class StackQueue {
         this.clock = clock;
     }
 
+    /** A place in the queue is found by reading all changes, so only an order without a Job gets one. */
+    QueuePosition position(ChangeContext context, FlowPhase stage, ApplyRun apply) {
+        if (stage == FlowPhase.APPROVED && apply instanceof ApplyRun.NotStarted) {
+            return lane(context);
+        }
+        return (apply instanceof ApplyRun.Starting ? afterWindow(context) : atWork(context))
+                .orElseGet(QueuePosition.Clear::new);
+    }
+
     /** Orders are applied in the order of their numbers; one that waits for humans has no number and blocks nobody. */
-    QueuePosition lane(ChangeContext context) {
+    private QueuePosition lane(ChangeContext context) {
         StateView state = new StateView(context.state());
         Optional<QueuePosition> busy = atWork(context)
                 .or(() -> inFront(context))

@@ -10,6 +10,8 @@ import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -81,7 +83,7 @@ class StackQueueTest {
                         world.ports().stateStore(),
                         world.ports().clock(),
                         3)
-                .lane(seen);
+                .position(seen, FlowPhase.APPROVED, new ApplyRun.NotStarted());
     }
 
     private void isBusy(String why) {

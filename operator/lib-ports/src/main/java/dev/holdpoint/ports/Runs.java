@@ -47,7 +47,7 @@ public interface Runs {
      */
     void discardSpent(Predicate<String> spent);
 
-    /** Removes the apply runs of a change that has ended, but for one whose pod still works. */
+    /** Removes a change's apply runs that have ended or have not started. A run whose pod works stays. */
     void discardEndedApply(String changeUid);
 
     /** Removes a finished apply run's pod so that its token dies; returns true when the pod object is gone. */

@@ -14,10 +14,16 @@ public sealed interface ApplyRun {
      * @param podUid its pod; empty while there is none
      * @param why what it waits for; empty when nobody said
      * @param until when it is given up
+     * @param inherited whether another process created the Job
      */
-    record Starting(String podUid, String why, Instant until, Placement placement) implements ApplyRun {
+    record Starting(String podUid, String why, Instant until, Placement placement, boolean inherited)
+            implements ApplyRun {
         public Starting(String podUid, String why, Instant until) {
-            this(podUid, why, until, Placement.ON_NODE);
+            this(podUid, why, until, Placement.ON_NODE, false);
+        }
+
+        boolean lacksRoom() {
+            return placement == Placement.NO_ROOM || placement == Placement.LONG_WITHOUT_ROOM;
         }
 
         /** Only a pod with a node is released, so that decisions which arrive during its wait still count. */

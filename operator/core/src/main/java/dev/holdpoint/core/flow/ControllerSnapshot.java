@@ -47,6 +47,7 @@ import java.util.Optional;
  * @param draft whether the change is a draft
  * @param predatesGap whether the signers have continued after lost ledger entries since the change was created
  * @param replan when an outdated plan is made again
+ * @param groupQueuedUntil when the last of the group's apply pods got its node, or now if one waits for room
  */
 public record ControllerSnapshot(
         FlowPhase stage,
@@ -84,4 +85,5 @@ public record ControllerSnapshot(
         StackMode mode,
         DraftState draft,
         boolean predatesGap,
-        ReplanTurn replan) {}
+        ReplanTurn replan,
+        LazyFact<Optional<Instant>> groupQueuedUntil) {}

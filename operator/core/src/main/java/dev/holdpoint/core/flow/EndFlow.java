@@ -22,7 +22,7 @@ final class EndFlow {
         if (!seen.merged()) {
             return seen.group()
                     .get()
-                    .beforeMerge(now)
+                    .beforeMerge(now, seen.groupQueuedUntil())
                     .map(hold -> hold.<Step>decision(new Step.AwaitGroup()))
                     .orElseGet(() -> Flow.decision(new Step.Merge(), "applied; merging the edits", Actor.HOLDPOINT));
         }

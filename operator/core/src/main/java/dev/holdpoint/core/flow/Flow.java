@@ -224,7 +224,7 @@ public final class Flow {
 
     private static FlowDecision<Step> approved(ControllerSnapshot seen) {
         return switch (seen.apply()) {
-            case ApplyRun.Starting starting -> decision(new Step.Wait(), "starting the apply pod", Actor.HOLDPOINT);
+            case ApplyRun.Starting starting -> starting(seen, starting);
             case ApplyRun.Stuck stuck ->
                 decision(
                         new Step.Wait(),
@@ -257,6 +257,18 @@ public final class Flow {
                         Actor.HOLDPOINT);
             case ApplyRun.NotStarted not -> seen.mode() == StackMode.OBSERVE ? ObserveFlow.replan(seen) : apply(seen);
         };
+    }
+
+    /**
+     * A pod would fail if it started after its apply window, or after a restart of the operator from which it gets its files. While it
+     * waits for room the ledger does not name it, so another pod can take its place.
+     */
+    private static FlowDecision<Step> starting(ControllerSnapshot seen, ApplyRun.Starting run) {
+        boolean closed =
+                seen.lane() instanceof QueuePosition.Busy busy && busy.cause() == QueuePosition.Busy.Cause.CALENDAR;
+        return run.lacksRoom() && (closed || run.inherited())
+                ? decision(new Step.RequeueApply(), "approved; the apply is queued again", Actor.HOLDPOINT)
+                : decision(new Step.Wait(), "starting the apply pod", Actor.HOLDPOINT);
     }
 
     private static FlowDecision<Step> apply(ControllerSnapshot seen) {

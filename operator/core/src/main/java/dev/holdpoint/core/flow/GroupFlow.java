@@ -26,7 +26,7 @@ public record GroupFlow(List<GroupMember> members) {
     /** How long applied stacks wait for the next apply to start. Its stack may be held by a group that waits for this one. */
     static final Duration TO_START = Duration.ofMinutes(10);
 
-    /** How long a stack stays applied and unmerged at most. */
+    /** How long they wait for an apply that runs, if no other starts or ends meanwhile. */
     static final Duration LONGEST_WAIT = Duration.ofHours(2);
 
     /** A message names at most this many stacks with the same progress. */
@@ -150,20 +150,24 @@ public record GroupFlow(List<GroupMember> members) {
         return member.progress() == Progress.APPROVED || member.progress() == Progress.DELAYED || member.isDeferred();
     }
 
-    /** Why the applied stacks are not merged yet. A merge changes the base of the others, which would discard their approvals. */
-    public Optional<Hold> beforeMerge(Instant now) {
-        List<Instant> applied =
-                members.stream().flatMap(it -> it.applied().stream()).sorted().toList();
+    /**
+     * Why the applied stacks are not merged yet. A merge changes the base of the others, which would discard their approvals.
+     *
+     * @param queuedUntil the last moment at which one of the group's apply pods was without a node; that wait has no limit
+     */
+    public Optional<Hold> beforeMerge(Instant now, LazyFact<Optional<Instant>> queuedUntil) {
+        Optional<Instant> applied =
+                members.stream().flatMap(it -> it.applied().stream()).max(Comparator.naturalOrder());
         List<GroupMember> due = members.stream().filter(this::isDue).toList();
-        if (due.isEmpty()
-                || applied.isEmpty()
-                || !now.isBefore(applied.getFirst().plus(LONGEST_WAIT))) {
+        if (due.isEmpty() || applied.isEmpty()) {
             return Optional.empty();
         }
         boolean applying = due.stream().anyMatch(it -> it.progress() == Progress.APPLYING);
-        return applying || now.isBefore(applied.getLast().plus(TO_START))
-                ? Optional.of(hold("applied; merged together with the other stacks: ", due))
-                : Optional.empty();
+        Instant limit = now.minus(applying ? LONGEST_WAIT : TO_START);
+        return applied.filter(limit::isBefore)
+                .or(queuedUntil::get)
+                .filter(limit::isBefore)
+                .map(any -> hold("applied; merged together with the other stacks: ", due));
     }
 
     /** Whether the stack will be applied without anybody's help. */

@@ -49,6 +49,9 @@ public sealed interface Step {
     /** Start the apply Job of the approved order. */
     record StartApply() implements Step {}
 
+    /** Remove an apply Job whose pod has no node. The order stays, and gets another Job. */
+    record RequeueApply() implements Step {}
+
     /** Merge the edits to the base branch. */
     record Merge() implements Step {}
 

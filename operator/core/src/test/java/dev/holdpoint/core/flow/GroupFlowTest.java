@@ -13,6 +13,7 @@ import static dev.holdpoint.core.flow.GroupMember.Progress.UNPLANNABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.flow.GroupMember.Progress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class GroupFlowTest {
 
     private static final Instant NOW = Instant.parse("2026-11-20T12:00:00Z");
+    private static final LazyFact<Optional<Instant>> NO_PODS = new LazyFact<>(Optional::empty);
 
     private static GroupFlow group(Progress network, Progress dns, Progress app) {
         return new GroupFlow(List.of(member("network", network), member("dns", dns), member("app", app, "network")));
@@ -76,26 +78,37 @@ class GroupFlowTest {
     @Test
     void the_merge_waits_only_for_applies_that_need_nobody() {
         for (Progress app : List.of(APPROVED, STARTING, APPLYING)) {
-            assertThat(group(APPLIED, APPLIED, app).beforeMerge(NOW))
+            assertThat(group(APPLIED, APPLIED, app).beforeMerge(NOW, NO_PODS))
                     .as("%s", app)
                     .isPresent();
         }
         for (Progress app : List.of(APPLIED, PLANNING, UNAPPROVED, UNPLANNABLE, DELAYED, FAILED, STOPPED)) {
-            assertThat(group(APPLIED, APPLIED, app).beforeMerge(NOW))
+            assertThat(group(APPLIED, APPLIED, app).beforeMerge(NOW, NO_PODS))
                     .as("%s", app)
                     .isEmpty();
         }
-        assertThat(group(FAILED, APPLIED, APPROVED).beforeMerge(NOW)).isEmpty();
-        assertThat(group(DELAYED, APPLIED, APPROVED).beforeMerge(NOW)).isEmpty();
+        assertThat(group(FAILED, APPLIED, APPROVED).beforeMerge(NOW, NO_PODS)).isEmpty();
+        assertThat(group(DELAYED, APPLIED, APPROVED).beforeMerge(NOW, NO_PODS)).isEmpty();
     }
 
     @Test
     void no_stack_stays_unmerged_for_ever() {
         Instant later = NOW.plus(GroupFlow.TO_START);
-        assertThat(group(APPLIED, APPLIED, STARTING).beforeMerge(later)).isEmpty();
-        assertThat(group(APPLIED, APPLIED, APPLYING).beforeMerge(later)).isPresent();
-        assertThat(group(APPLIED, APPLIED, APPLYING).beforeMerge(NOW.plus(GroupFlow.LONGEST_WAIT)))
+        assertThat(group(APPLIED, APPLIED, STARTING).beforeMerge(later, NO_PODS))
                 .isEmpty();
+        assertThat(group(APPLIED, APPLIED, APPLYING).beforeMerge(later, NO_PODS))
+                .isPresent();
+        assertThat(group(APPLIED, APPLIED, APPLYING).beforeMerge(NOW.plus(GroupFlow.LONGEST_WAIT), NO_PODS))
+                .isEmpty();
+    }
+
+    @Test
+    void a_queue_that_moves_may_take_any_time() {
+        GroupMember first = new GroupMember(
+                "network", APPLIED, Set.of(), Optional.of(NOW.minus(Duration.ofDays(1))), false, Optional.empty());
+        assertThat(new GroupFlow(List.of(first, member("dns", APPLIED), member("app", STARTING)))
+                        .beforeMerge(NOW, NO_PODS))
+                .isPresent();
     }
 
     @Test

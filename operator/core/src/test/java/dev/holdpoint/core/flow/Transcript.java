@@ -105,7 +105,8 @@ final class Transcript {
                         "yes".equals(f.get("placed")),
                         new LazyFact<>(() -> expensive(f, "ahead")),
                         Optional.ofNullable(f.get("outdated")).map(Instant::parse),
-                        "yes".equals(f.get("requested"))));
+                        "yes".equals(f.get("requested"))),
+                new LazyFact<>(() -> expensive(f, "queued").map(Instant::parse)));
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {
@@ -249,6 +250,13 @@ final class Transcript {
                 String[] words = rest.split(":", 3);
                 yield new ApplyRun.Starting(words[0], words[1], Instant.parse(words[2]));
             }
+            case "no-room" ->
+                new ApplyRun.Starting(
+                        "pod-1",
+                        "Insufficient memory",
+                        Instant.MAX,
+                        ApplyRun.Placement.NO_ROOM,
+                        rest.equals("inherited"));
             case "stuck" -> {
                 String[] words = rest.split(":", 2);
                 yield new ApplyRun.Stuck(words[0], words[1]);

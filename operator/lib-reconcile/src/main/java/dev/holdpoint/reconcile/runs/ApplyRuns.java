@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.runs;
 
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
@@ -14,9 +15,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Observes the run that applies a change. A pod counts as gone only when an uncached read does not find it and its
@@ -80,6 +86,30 @@ public final class ApplyRuns {
                 .orElseGet(() -> working(pod.get(), observation.get(), lock, times));
     }
 
+    /** When the last unfinished apply run of these changes got its node, or now if one waits for room. */
+    public Optional<Instant> queuedUntil(List<InfrastructureChange> changes) {
+        Set<String> unfinished = runs.underWay(RunKind.APPLY, RunRoles.OPERATOR).stream()
+                .map(Runs.UnderWay::changeUid)
+                .collect(Collectors.toSet());
+        Optional<Instant> last = Optional.empty();
+        for (InfrastructureChange change : changes) {
+            String uid = change.getMetadata().getUid();
+            Optional<Runs.Observation> run = unfinished.contains(uid)
+                    ? runs.find(RunKind.APPLY, RunRoles.OPERATOR, uid, change.getStatus().round)
+                    : Optional.empty();
+            if (run.filter(ApplyRuns::lacksRoom).isPresent()) {
+                return Optional.of(clock.instant());
+            }
+            last = Stream.concat(last.stream(), run.map(Runs.Observation::made).stream())
+                    .max(Comparator.naturalOrder());
+        }
+        return last;
+    }
+
+    private static boolean lacksRoom(Runs.Observation run) {
+        return run.unplaced().filter(Runs.Unstarted::lacksRoom).isPresent();
+    }
+
     /**
      * An order that the ledger does not know, or that a later one has passed, counts as claimed.
      *
@@ -117,15 +147,20 @@ public final class ApplyRuns {
         Instant until = observation.made().plus(times.start());
         String why = observation.unstarted().map(Runs.Unstarted::why).orElse("");
         boolean inTime = clock.instant().isBefore(until);
-        if (observation.unplaced().filter(Runs.Unstarted::lacksRoom).isPresent()) {
+        boolean inherited = !observation.ours().contains(observation.job());
+        if (lacksRoom(observation)) {
             return new ApplyRun.Starting(
-                    pod, why, until, inTime ? ApplyRun.Placement.NO_ROOM : ApplyRun.Placement.LONG_WITHOUT_ROOM);
+                    pod,
+                    why,
+                    until,
+                    inTime ? ApplyRun.Placement.NO_ROOM : ApplyRun.Placement.LONG_WITHOUT_ROOM,
+                    inherited);
         }
         ApplyRun.Placement placement =
                 observation.unplaced().isPresent() ? ApplyRun.Placement.NO_NODE : ApplyRun.Placement.ON_NODE;
         boolean denied = observation.unstarted().filter(Runs.Unstarted::denied).isPresent();
         return inTime
-                ? new ApplyRun.Starting(pod, why, until, denied ? ApplyRun.Placement.DENIED : placement)
+                ? new ApplyRun.Starting(pod, why, until, denied ? ApplyRun.Placement.DENIED : placement, inherited)
                 : new ApplyRun.Stuck(pod, why);
     }
 

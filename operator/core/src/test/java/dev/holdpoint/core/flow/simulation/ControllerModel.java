@@ -12,6 +12,7 @@ import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.Judgement;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.ReplanTurn;
@@ -88,7 +89,8 @@ record ControllerModel(World world, Change change) {
                 StackMode.ENFORCE,
                 DraftState.NONE,
                 false,
-                ReplanTurn.atOnce());
+                ReplanTurn.atOnce(),
+                new LazyFact<>(Optional::empty));
     }
 
     private Optional<Hold> perform(Step step) {
@@ -115,6 +117,7 @@ record ControllerModel(World world, Change change) {
                 change.queued = false;
                 change.phase = FlowPhase.AWAITING_APPROVAL;
             }
+            case Step.RequeueApply requeue -> throw new AssertionError("the model's pods always have room");
             case Step.StartApply start -> change.round.pod = Change.Pod.STARTED;
             case Step.Merge merge -> {
                 return merge();
