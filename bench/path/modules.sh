@@ -12,9 +12,9 @@ admin="$("$shell" -c 'printf %s "$KUBECONFIG"')"
 repository=shop/modules
 author=cleo
 approver=ada
-distribution=terraform
-engine="$cluster/home/bin/terraform"
-export GIT_SSL_CAINFO="$cluster/pki/ca.crt" CHECKPOINT_DISABLE=1
+distribution=opentofu
+engine="$(newest 'opentofu-*/bin/tofu')"
+export GIT_SSL_CAINFO="$cluster/pki/ca.crt"
 
 gitea_setting() { sed -n "s|^$1 = ||p" "$cluster/gitea/app.ini"; }
 gitea_host="$(gitea_setting HTTP_ADDR):$(gitea_setting HTTP_PORT)"
@@ -86,13 +86,12 @@ create_repository() {
 
 # The commands of docs/start/getting-started.md. LOCAL_FLAGS begins with the --repo of another repository.
 install_holdpoint() {
-  local command change version
-  version="$("$engine" version | sed -n '1s/^Terraform v//p')"
+  local command change
   as_ada "holdpoint init ~/holdpoint --approver $approver --bot $author --token-file ~/bot-token --reader-token-file ~/read-token \
-    --repo https://$proxy_host/$repository \${LOCAL_FLAGS#--repo * } --engine terraform@$version --yes"
+    --repo https://$proxy_host/$repository \${LOCAL_FLAGS#--repo * } --yes"
   as_ada 'holdpoint install ~/holdpoint --import-states' | tee "$work/install.log"
   grep -o 'holdpoint approve .* --plan .*' "$work/install.log" | while IFS= read -r command; do as_ada "$command"; done
-  for change in $(changes -o name); do as_ada "holdpoint wait ${change#*/}"; done
+  for change in $(changes -o name); do as_ada "holdpoint wait --timeout 900 holdpoint-agents/${change#*/}"; done
 }
 
 changes() { "$kubectl" --kubeconfig "$admin" -n holdpoint-agents get ichg "$@"; }

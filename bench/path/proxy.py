@@ -89,6 +89,8 @@ class Proxy(http.server.ThreadingHTTPServer):
         self.options = options
         self.delay = options.delay / 1000
         self.trust = ssl.create_default_context(cafile=options.ca)
+        # From Python 3.13 on, strict checks refuse the local cluster's certificates, which have no key identifiers.
+        self.trust.verify_flags &= ~ssl.VERIFY_X509_STRICT
         if own.scheme == "https":
             tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             tls.load_cert_chain(options.cert, options.key)

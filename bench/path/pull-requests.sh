@@ -1,10 +1,18 @@
 # Sourced by path.sh: times ordinary pull requests that edit a shared module, from the logs of the two proxies.
-trap 'atlantis_down; rm -rf "$work"' EXIT
+trap 'atlantis_down; cp "$work"/*.requests "$cluster/" || true; rm -rf "$work"' EXIT
+
+# Prints the start of each comment that reports a failure.
+failures() { grep -hE '\*\*((Plan|Apply) (Error|Failed)|Failed|Refused)\*\*|Automerging failed' "$work"/*.requests | cut -c1-2000; }
 
 eventually() { # COMMAND...
   local end=$((SECONDS + 1800))
   until "$@"; do
-    ((SECONDS < end)) || { echo "gave up on: $*"; changes; tail -n 20 "$peer/atlantis.log"; exit 1; } >&2
+    if failures || ((SECONDS >= end)); then
+      echo "gave up on: $*"
+      changes
+      tail -n 20 "$peer/atlantis.log"
+      exit 1
+    fi >&2
     sleep 0.5
   done
 }
@@ -75,7 +83,10 @@ echo "| stacks | product | to the review, ms | approval to merge, ms | fetches |
 echo "|---|---|---|---|---|---|---|---|"
 for width in "${widths[@]}"; do
   for ((turn = 0; turn <= rounds; turn++)); do
-    for product in atlantis holdpoint; do round "$product" "$width" >>"$work/$product-$width"; done
+    for product in atlantis holdpoint; do
+      round "$product" "$width" >>"$work/$product-$width"
+      echo "$product, $width stacks, round $turn: $(tail -n 1 "$work/$product-$width")" >&2
+    done
   done
   for product in atlantis holdpoint; do
     row="| $width | ${product^} |"
