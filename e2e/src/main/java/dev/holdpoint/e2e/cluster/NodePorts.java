@@ -4,6 +4,7 @@ package dev.holdpoint.e2e.cluster;
 public final class NodePorts {
     public static final int API_SERVER = 443;
     public static final int GITEA = 3000;
+    public static final int GITEA_PROXY = 3001;
     public static final int GIT = 8418;
     public static final int REGISTRY = 8419;
     public static final int KUBELET = 10250;

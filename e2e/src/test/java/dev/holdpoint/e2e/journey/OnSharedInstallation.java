@@ -104,8 +104,4 @@ abstract class OnSharedInstallation extends TeamJourney {
         return admin.run("get", "sstate", stack, "-n", "holdpoint-state", "-o", "jsonpath={.status." + field + "}")
                 .strip();
     }
-
-    static String resource(String name, String input) {
-        return "resource \"terraform_data\" \"%s\" {\n  input = \"%s\"\n}\n".formatted(name, input);
-    }
 }

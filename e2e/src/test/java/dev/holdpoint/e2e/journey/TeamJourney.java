@@ -202,4 +202,8 @@ public abstract class TeamJourney {
     protected void protect(String branch, Map<String, ?> rules) {
         gitea.admin().send("PATCH", REPOSITORY + "/branch_protections/" + branch, rules);
     }
+
+    protected static String resource(String name, String input) {
+        return "resource \"terraform_data\" \"%s\" {\n  input = \"%s\"\n}\n".formatted(name, input);
+    }
 }

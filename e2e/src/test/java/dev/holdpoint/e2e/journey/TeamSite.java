@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.holdpoint.e2e.cluster.Authority;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClusterInstallation;
 import dev.holdpoint.e2e.cluster.Daemons;
@@ -12,7 +13,10 @@ import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
 import dev.holdpoint.e2e.cluster.LocalCluster;
 import dev.holdpoint.e2e.cluster.NativeCluster;
+import dev.holdpoint.e2e.cluster.NodePorts;
 import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.dist.CliArchive;
 import dev.holdpoint.e2e.dist.ReleaseInfo;
 import dev.holdpoint.e2e.forge.GiteaServer;
@@ -26,10 +30,13 @@ import dev.holdpoint.e2e.registry.LocalRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a team has before it installs: a cluster with the image, a repository on Gitea, a registry, and machines with the CLI archive. */
 public final class TeamSite implements AutoCloseable {
@@ -43,6 +50,7 @@ public final class TeamSite implements AutoCloseable {
     private final EmptyCluster empty;
     private final GiteaServer gitea;
     private volatile String image;
+    private String gitUrl;
 
     /**
      * Starts whatever is not running.
@@ -58,6 +66,7 @@ public final class TeamSite implements AutoCloseable {
         shop = new ExampleShop(ROOT, cache, name, progress);
         empty = EmptyCluster.start(name, surroundings(name));
         gitea = shop.gitea(cluster());
+        gitUrl = shop.gitUrl(cluster());
     }
 
     private ClusterInstallation surroundings(String name) {
@@ -140,20 +149,55 @@ public final class TeamSite implements AutoCloseable {
                 cluster().authority().certificateFile());
     }
 
+    /**
+     * Puts the benchmark's proxy in front of Gitea, for Ada's clone and for a later installation. Calls of {@link #gitea} are not delayed.
+     *
+     * @param requests the log that the proxy writes
+     */
+    public void delayForge(Duration roundTrip, Path requests) throws IOException {
+        String host = cluster().nodeAddress() + ":" + NodePorts.GITEA_PROXY;
+        Authority authority = cluster().authority();
+        Authority.KeyAndCertificate tls =
+                authority.server("gitea-proxy", List.of(cluster().nodeAddress()));
+        Files.deleteIfExists(requests);
+        guests().start(
+                        "gitea-proxy",
+                        List.of(
+                                "python3",
+                                ROOT.resolve("bench/path/proxy.py").toString(),
+                                "https://" + host,
+                                gitea.url(),
+                                "--delay=" + roundTrip.toMillis(),
+                                "--log=" + requests,
+                                "--cert=" + tls.certificate(),
+                                "--key=" + tls.key(),
+                                "--ca=" + authority.certificateFile()),
+                        Map.of());
+        assertThat(Wait.quietly(Duration.ofMinutes(1), Duration.ofMillis(100), () -> Files.exists(requests)))
+                .withFailMessage(() -> "The proxy did not start: "
+                        + TextFile.readIfThere(guests().log("gitea-proxy")).orElse(""))
+                .isTrue();
+        gitUrl = gitUrl.replace(gitea.host(), host);
+        NewUser ada = ada();
+        Files.writeString(
+                ada.home().resolve(".git-credentials"), "https://ada:" + gitea.token("ada") + "@" + host + "\n");
+        ada.type("git remote set-url origin " + gitUrl + " && git fetch -q");
+    }
+
     /** Without a terminal, answers are flags. Gitea and the registry have a private CA, and the node has the image. */
     public String initFlags() {
         return " --yes --repo %1$s --ca-file %2$s --provider-registry %3$s --provider-ca-file %2$s --set pullPolicy=Never"
-                .formatted(
-                        shop.gitUrl(cluster()), cluster().authority().certificateFile(), LocalRegistry.url(cluster()));
+                .formatted(gitUrl, cluster().authority().certificateFile(), LocalRegistry.url(cluster()));
     }
 
     /** Installs with the defaults. Ada and Ben sign the settings, Cleo only reviews, and Ada's agent gets its kubeconfig. Returns the output of {@code install}. */
-    public String installForThree() throws IOException {
+    public String installForThree(String... chartValues) throws IOException {
         NewUser ada = ada();
         NewUser ben = colleague("ben");
         ada.type(
                 "holdpoint init ~/holdpoint --approver ada,ben,cleo --token-file ~/bot-token --reader-token-file ~/read-token"
-                        + initFlags());
+                        + initFlags()
+                        + Stream.of(chartValues).map(value -> " --set " + value).collect(Collectors.joining()));
         ben.type("holdpoint settings sign -f ~/../ada/holdpoint");
         String installed = ada.type("holdpoint install ~/holdpoint");
         ada.type("holdpoint agent kubeconfig agent --out ~/agent.kubeconfig");
