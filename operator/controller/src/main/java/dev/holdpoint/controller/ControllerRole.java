@@ -240,7 +240,7 @@ final class ControllerRole implements Role {
             case PLANNING -> planning(seen);
             case APPLYING -> RequeueIntervals.RUNNING;
             case APPROVED ->
-                seen.lane() instanceof QueuePosition.Busy busy
+                seen.apply() instanceof ApplyRun.NotStarted && seen.lane() instanceof QueuePosition.Busy busy
                         ? WHILE_BUSY.getOrDefault(busy.cause().reason(), RequeueIntervals.QUEUED)
                         : RequeueIntervals.RUNNING;
             // The entry that records it wakes it.

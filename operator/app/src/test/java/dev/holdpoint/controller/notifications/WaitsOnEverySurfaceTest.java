@@ -172,7 +172,8 @@ class WaitsOnEverySurfaceTest {
             case "allow" -> {
                 status.permission = new PermissionStatus();
                 status.permission.commit = "c0";
-                status.permission.capabilities = List.of(); status.permission.byComment = false;
+                status.permission.capabilities = List.of();
+                status.permission.byComment = false;
                 status.permission.eligible = List.of("ada");
                 status.branch = new BranchStatus();
                 status.branch.changeCommit = "c0";

@@ -203,7 +203,9 @@ final class StackDrafter {
         List<String> shared = SharedPaths.of(
                 spec.path,
                 draft.inputs.stream(),
-                unit.map(TerragruntUnit::files).orElse(Set.of()),
+                Stream.concat(
+                        unit.stream().flatMap(it -> it.files().stream()),
+                        draft.deployment.varFiles.stream().filter(index::has)),
                 found.roots(),
                 new CdkApps(index, found).sharedPaths(draft));
         spec.sharedPaths = shared.isEmpty() ? null : shared;

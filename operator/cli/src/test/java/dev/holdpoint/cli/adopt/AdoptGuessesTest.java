@@ -84,6 +84,7 @@ final class AdoptGuessesTest {
 
         assertThat(run.names()).containsExactly("envs-prod-app", "envs-staging-app", "live-prod-db");
         assertThat(run.spec("envs-prod-app").varFiles).containsExactly("../common.tfvars");
+        assertThat(run.spec("envs-prod-app").sharedPaths).containsExactly("envs/prod/common.tfvars");
         assertThat(run.spec("live-prod-db").varFiles).isNull();
         assertThat(run.errors()).contains("No stack uses these variable files: live/vars/staging/db.tfvars.");
     }

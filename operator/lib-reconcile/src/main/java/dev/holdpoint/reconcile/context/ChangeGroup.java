@@ -9,6 +9,7 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.GroupMember.Progress;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Withdrawals;
@@ -18,10 +19,12 @@ import dev.holdpoint.settings.RecordedStack;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +43,8 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
     public static final String NAMESPACE = "holdpoint-agents";
 
     private static final String ENGINE_ERROR = "configuration-wrong";
+    private static final Set<WaitReason> STACK_NOT_FREE =
+            EnumSet.of(WaitReason.WINDOW, WaitReason.OTHER_CHANGE, WaitReason.LOCK);
 
     /** The stacks that are planned with this change, its own included; empty if it is planned alone. */
     public static List<String> stacksOf(InfrastructureChange change) {
@@ -99,11 +104,12 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
         return changes.stream().filter(it -> phase(it) == Phase.Applied).toList();
     }
 
-    /** The changes that have an order but no lock yet, and wait for no person, in the order in which they get their pods. */
+    /** The changes that have an order but no lock yet, and wait only for a pod, in the order in which they get their pods. */
     public List<InfrastructureChange> toStart() {
         return changes.stream()
-                .filter(it ->
-                        phase(it) == Phase.Approved && ChangeProgress.of(it).waitsFor(Actor.HOLDPOINT))
+                .filter(it -> phase(it) == Phase.Approved
+                        && ChangeProgress.of(it).waitsFor(Actor.HOLDPOINT)
+                        && !STACK_NOT_FREE.contains(ChangeProgress.of(it).reason()))
                 .sorted(Comparator.comparing(it -> Objects.toString(it.getStatus().approval.grantedAt)))
                 .toList();
     }
