@@ -36,7 +36,7 @@ class OnCallTest extends OnSharedInstallation {
         theRestWaitsForTheEndOfAPause(pull);
 
         verifyLedger();
-        assertThat(ada.type("holdpoint status " + pull)).contains("Time: prepare");
+        assertThat(ada.type("holdpoint wait " + pull)).contains("Time: prepare");
         assertThat(ada.type("holdpoint logs " + pull)).contains("time_sleep.second");
     }
 
