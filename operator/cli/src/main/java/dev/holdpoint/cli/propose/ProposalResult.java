@@ -11,6 +11,7 @@ import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;
 import java.util.Locale;
@@ -100,7 +101,6 @@ record ProposalResult(
                                                 .filter(any -> readyCommand == null)
                                                 .flatMap(ReportedWait::lines))
                                 .filter(line -> !line.isEmpty()))
-                .flatMap(Function.identity())
-                .map(Sentences::visible);
+                .flatMap(Function.identity());
     }
 }
