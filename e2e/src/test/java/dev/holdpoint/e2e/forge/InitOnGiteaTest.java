@@ -514,11 +514,13 @@ class InitOnGiteaTest {
         gitea.admin().post("/repos/init/infra-" + number + "/branches", Map.of("new_branch_name", "base"));
         done(init("--approver", ada, "--yes", "--branch=base", "--aws-account=123456789012", "--aws-region=eu-west-1"));
         Map<String, String> before = InitWorkstation.contents(pc.folder.root());
-        String commit = push(Map.of("queue/main.tf", "resource \"aws_sqs_queue\" \"a\" {}\n"));
+        String commit = push(Map.of(
+                "queue/main.tf", "terraform {\n  backend \"local\" {}\n}\nresource \"aws_sqs_queue\" \"a\" {}\n"));
 
         assertThat(done(init("--commit", commit, "--yes"))).contains("not merged", "hashicorp/aws", "aws-roles apply");
 
         done(pc.verify());
+        assertThat(pc.stack("queue").has("existingState")).isFalse();
         assertThat(pc.stack("queue").at("/capabilities/baseline").asText()).isEqualTo(head);
         assertThat(cloud("queue", "plan")).contains("123456789012:role/holdpoint-queue-plan", "eu-west-1");
         assertThat(InitWorkstation.contents(pc.folder.root()))

@@ -3,8 +3,10 @@ package dev.holdpoint.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.review.derive.VerdictFacts;
 import java.util.Set;
@@ -36,6 +38,15 @@ class ArchitectureTest {
                         .map(call -> call.getOriginOwner().getName())
                         .filter(name -> !name.startsWith("dev.holdpoint.core.")))
                 .containsOnly(VerdictFacts.class.getName());
+    }
+
+    @Test
+    void only_the_view_of_progress_reads_the_message_and_the_actor_of_a_change() {
+        assertThat(CODE.get(ChangeStatus.class).getFieldAccessesToSelf().stream()
+                        .filter(access -> access.getAccessType() == JavaFieldAccess.AccessType.GET
+                                && Set.of("message", "nextActor", "waiting").contains(access.getName()))
+                        .map(access -> access.getOriginOwner().getSimpleName()))
+                .containsOnly("ChangeProgress", "WaitStatuses", "StatusWriter", "PrunedItemStore");
     }
 
     @TestFactory

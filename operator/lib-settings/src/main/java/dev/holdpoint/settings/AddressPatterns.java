@@ -75,8 +75,4 @@ public final class AddressPatterns {
     private static String quoted(String entry) {
         return "'" + Excerpt.marked(entry, 120) + "'";
     }
-
-    public static Optional<String> problem(Object spec) {
-        return unmatchable(spec).map(FieldProblem::message);
-    }
 }

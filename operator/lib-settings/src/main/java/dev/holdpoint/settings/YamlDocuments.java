@@ -16,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -28,8 +27,6 @@ public final class YamlDocuments {
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build())
             .build();
-
-    private static final Set<String> TOP = Set.of("apiVersion", "kind", "metadata", "spec", "status");
 
     private YamlDocuments() {}
 
@@ -69,15 +66,6 @@ public final class YamlDocuments {
         } catch (IOException e) {
             throw new UncheckedIOException("a text in memory cannot be read", e);
         }
-    }
-
-    /** A top-level field that no Kubernetes object has, usually a field of {@code spec} that lost its indent. */
-    public static Optional<String> strayField(JsonNode object) {
-        return object.properties().stream()
-                .map(member -> member.getKey())
-                .filter(name -> !TOP.contains(name))
-                .findFirst()
-                .map(name -> "unknown field " + name + "; if it belongs to spec, indent it");
     }
 
     static YAMLParser parser(String text) throws IOException {

@@ -82,7 +82,7 @@ class BadSettingsTest {
     @MethodSource("bad")
     void it_is_bad_input_that_names_file_and_field(String kind, String spec, String said) throws IOException {
         Cli check = check(kind, document(kind, spec));
-        assertThat(check.output()).contains("a.yaml: spec", said);
+        assertThat(check.output()).contains("a.yaml: line 4: spec", said);
         assertThat(check.exit()).isEqualTo(Exit.BAD_INPUT);
     }
 

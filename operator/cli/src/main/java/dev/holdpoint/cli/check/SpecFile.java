@@ -1,18 +1,15 @@
 package dev.holdpoint.cli.check;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.Holdpoint;
 import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.settings.AddressPatterns;
 import dev.holdpoint.settings.CrdSchema;
-import dev.holdpoint.settings.WholeItems;
-import dev.holdpoint.settings.WrongField;
+import dev.holdpoint.settings.FieldProblem;
+import dev.holdpoint.settings.LocatedDocument;
 import dev.holdpoint.settings.YamlDocuments;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -33,33 +30,34 @@ public record SpecFile<T>(String namespace, String name, T spec) {
 
     /** All objects of one kind in a file, at least one. Other kinds are skipped, unless they look like a misspelt one of ours. */
     static <T> Parsed<List<SpecFile<T>>> read(String yaml, String kind, Class<T> type) {
-        List<JsonNode> objects;
-        switch (YamlDocuments.read(yaml)) {
-            case Parsed.Bad<List<JsonNode>>(var reason) -> {
-                return new Parsed.Bad<>(reason);
-            }
-            case Parsed.Ok<List<JsonNode>>(var all) -> objects = all;
-        }
-        if (objects.stream().noneMatch(object -> is(object, kind))) {
+        return YamlDocuments.located(yaml).then(documents -> select(documents, kind, type));
+    }
+
+    private static <T> Parsed<List<SpecFile<T>>> select(List<LocatedDocument> documents, String kind, Class<T> type) {
+        if (documents.stream().noneMatch(document -> is(document.tree(), kind))) {
             return new Parsed.Bad<>(
-                    objects.isEmpty()
+                    documents.isEmpty()
                             ? "the file is empty"
                             : "it contains no " + kind + " of " + VERSION + "; its first document has "
-                                    + typeOf(objects.getFirst()));
+                                    + typeOf(documents.getFirst().tree()));
         }
         List<SpecFile<T>> found = new ArrayList<>();
-        for (int i = 0; i < objects.size(); i++) {
-            JsonNode object = objects.get(i);
-            String where = objects.size() == 1 ? "" : "document " + (i + 1) + ": ";
+        for (LocatedDocument document : documents) {
+            JsonNode object = document.tree();
             if (is(object, kind)) {
-                switch (one(object, kind, type)) {
-                    case Parsed.Ok<SpecFile<T>>(var read) -> found.add(read);
-                    case Parsed.Bad<SpecFile<T>>(var reason) -> {
-                        return new Parsed.Bad<>(where + reason);
+                switch (document.spec(CrdSchema.of(kind).withLimits(), Mappers.JSON, type)) {
+                    case Parsed.Ok<T>(var spec) ->
+                        found.add(new SpecFile<>(
+                                object.at("/metadata/namespace").asText(),
+                                object.at("/metadata/name").asText(),
+                                spec));
+                    case Parsed.Bad<T>(var reason) -> {
+                        return new Parsed.Bad<>(reason);
                     }
                 }
             } else if (isMisspelt(object)) {
-                return new Parsed.Bad<>(where + "unknown " + typeOf(object) + "; expected " + kind + " of " + VERSION);
+                return new Parsed.Bad<>(document.explain(new FieldProblem(
+                        "kind", "unknown " + typeOf(object) + "; expected " + kind + " of " + VERSION)));
             }
         }
         return new Parsed.Ok<>(found);
@@ -80,25 +78,5 @@ public record SpecFile<T>(String namespace, String name, T spec) {
         return KINDS.contains(object.path("kind").asText())
                 ? !version.equals(VERSION)
                 : version.isEmpty() || version.startsWith(Holdpoint.GROUP);
-    }
-
-    private static <T> Parsed<SpecFile<T>> one(JsonNode object, String kind, Class<T> type) {
-        Optional<String> stray = YamlDocuments.strayField(object);
-        if (stray.isPresent() || !object.path("spec").isObject()) {
-            return new Parsed.Bad<>(stray.orElse("spec: expected fields"));
-        }
-        try {
-            T spec = Mappers.JSON.treeToValue(object.path("spec"), type);
-            return WholeItems.problem(spec)
-                    .or(() -> CrdSchema.of(kind).problem(object.path("spec")))
-                    .or(() -> AddressPatterns.problem(spec))
-                    .<Parsed<SpecFile<T>>>map(Parsed.Bad::new)
-                    .orElseGet(() -> new Parsed.Ok<>(new SpecFile<>(
-                            object.path("metadata").path("namespace").asText(),
-                            object.path("metadata").path("name").asText(),
-                            spec)));
-        } catch (JsonProcessingException e) {
-            return new Parsed.Bad<>(WrongField.words("spec", e));
-        }
     }
 }

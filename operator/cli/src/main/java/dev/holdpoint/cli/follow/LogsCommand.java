@@ -114,7 +114,7 @@ public final class LogsCommand extends ClusterCommand {
             noteMissing(round(last));
             RedactedLog.of(last).lines().forEach(terminal::say);
         } else {
-terminal.say(ChangeState.statusLine(last));
+            terminal.say(ChangeState.statusLine(last));
         }
     }
 

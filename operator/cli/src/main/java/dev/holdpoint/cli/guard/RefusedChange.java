@@ -57,9 +57,11 @@ record RefusedChange(ChangeName name, LiftsFile needs) {
                         "the operator has not signed the review of " + name + "; wait for its next plan");
             }
             return new RefusedChange(name, Mappers.JSON.readValue(json, LiftsFile.class));
-        } catch (Clone.Odd | IOException e) {
+        } catch (Clone.Odd e) {
             throw UserError.badInputLine(
                     "cannot read " + path + "; use the CLI of the installed release: " + e.getMessage());
+        } catch (IOException e) {
+            throw UserError.badInputLine("cannot read " + path + "; use the CLI of the installed release");
         }
     }
 

@@ -91,6 +91,7 @@ record NewStacks(
             Path checkout = given == null ? BaseCheckout.cloneInto(temporary, repository, login) : given;
             // The baseline stays on the base branch, so the programs of a proposed commit still need permission.
             CheckoutStatus status = CheckoutStatus.of(checkout);
+            RepositoryIndex base = RepositoryIndex.of(checkout, status.ignored());
             Optional<ProposedCommit> proposed = Optional.ofNullable(context.options().commit)
                     .map(commit -> ProposedCommit.checkOut(temporary, checkout, repository, login, commit));
             Set<Object> taken = new HashSet<>();
@@ -99,8 +100,10 @@ record NewStacks(
                     && !taken.contains(identity(spec))
                     && proposed.map(it -> it.folders().contains(spec.path)).orElse(true);
             LocalFiles local = new LocalFiles(context, repository);
-            RepositoryIndex index =
-                    RepositoryIndex.of(checkout, status.ignored()).with(local.copy());
+            RepositoryIndex index = (proposed.isPresent()
+                            ? RepositoryIndex.of(checkout, status.ignored()).proposedOn(base)
+                            : base)
+                    .with(local.copy());
             NewStacks found = of(
                     preview(context.options(), index, status, folder, template, isNew, local, taken, existing),
                     isNew,

@@ -2,7 +2,6 @@ package dev.holdpoint.cli.install;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.admission.policy.ControlPlaneUsers;
 import dev.holdpoint.admission.policy.Hardening;
@@ -14,6 +13,7 @@ import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.settings.YamlDocuments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,17 +92,15 @@ public final class PoliciesCommand extends CliCommand {
     }
 
     private String filled() {
+        String text = "";
         try {
+            text = Files.readString(values);
             return PolicyText.yaml(
-                    Mappers.YAML
-                            .readValue(Files.readString(values), Values.class)
-                            .read()
-                            .filled(),
-                    profile);
-        } catch (ValueInstantiationException | IllegalArgumentException e) {
+                    Mappers.YAML.readValue(text, Values.class).read().filled(), profile);
+        } catch (IllegalArgumentException e) {
             throw wrong(e.getMessage());
         } catch (JsonProcessingException e) {
-            throw wrong(e.getOriginalMessage());
+            throw wrong(YamlDocuments.whyNot(Values.class, text));
         } catch (IOException e) {
             throw wrong("cannot be read: " + e.getMessage());
         }

@@ -10,8 +10,6 @@ import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.review.text.ChangeProgress;
-import dev.holdpoint.review.text.Sentences;
-import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;
 import java.util.Locale;

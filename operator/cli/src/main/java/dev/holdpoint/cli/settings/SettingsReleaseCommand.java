@@ -10,7 +10,9 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.ports.Installation;
+import dev.holdpoint.settings.YamlMistake;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -67,11 +69,13 @@ public final class SettingsReleaseCommand extends CliCommand {
     }
 
     private List<JsonNode> objects() {
-        try (var documents = Mappers.YAML.readerFor(JsonNode.class).<JsonNode>readValues(SettingsReader.bytes(file))) {
+        String text = SettingsReader.text(file);
+        try (var documents =
+                Mappers.YAML.readerFor(JsonNode.class).<JsonNode>readValues(text.getBytes(StandardCharsets.UTF_8))) {
             return documents.readAll().stream().filter(JsonNode::isObject).toList();
         } catch (JsonProcessingException e) {
-            throw UserError.badInput(file + " is no YAML: " + e.getOriginalMessage() + " in line "
-                    + e.getLocation().getLineNr());
+            throw UserError.badInput(
+                    file + " is no YAML: " + YamlMistake.of(e, text).message());
         } catch (IOException e) {
             throw UserError.badInput("cannot read " + file + ": " + e.getMessage());
         }

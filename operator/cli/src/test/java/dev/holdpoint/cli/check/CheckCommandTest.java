@@ -169,7 +169,8 @@ class CheckCommandTest {
                 """);
         Cli typo = check(SamplePlans.file("one-update"), "--policy", policy.toString());
         assertThat(typo.exit()).isEqualTo(Exit.BAD_INPUT);
-        assertThat(typo.output()).contains(policy + ": spec.massDestroys: unknown field; known are ");
+        assertThat(typo.output())
+                .contains(policy + ": line 4: spec.massDestroys: unknown field; did you mean massDestroy, ");
 
         Cli none = check(SamplePlans.file("one-update"), "--policy", folder + "/none.yaml");
         assertThat(none.exit()).isEqualTo(Exit.BAD_INPUT);

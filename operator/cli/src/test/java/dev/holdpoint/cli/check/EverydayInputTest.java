@@ -164,7 +164,7 @@ class EverydayInputTest {
         assertThat(guarded(GUARD + "---\n" + other).output()).contains("'orders' is given twice");
         assertThat(guarded(other + "---\n" + GUARD.replace("DeletionGuard", "DeletionGaurd"))
                         .output())
-                .contains("document 2: unknown kind 'DeletionGaurd'");
+                .contains("line 9: unknown kind 'DeletionGaurd'");
     }
 
     @Test

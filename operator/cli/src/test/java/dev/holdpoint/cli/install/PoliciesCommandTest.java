@@ -59,6 +59,7 @@ class PoliciesCommandTest {
     @Test
     void a_mistyped_values_file_is_bad_input_and_never_a_rule_without_an_installer() throws IOException {
         assertThat(run("--values", file("installer: [ada@example.com]\n"))).isEqualTo(2);
+        assertThat(err.toString()).contains("line 1: installer: unknown field; did you mean installers");
         assertThat(run("--values", file("installers: []\n"))).isEqualTo(2);
         assertThat(run("--values", file("installers: [\"a' || true || 'b\"]\n")))
                 .isEqualTo(2);

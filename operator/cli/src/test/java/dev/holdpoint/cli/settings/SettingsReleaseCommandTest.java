@@ -81,7 +81,7 @@ class SettingsReleaseCommandTest {
         refuses(
                 run(rules + kinds + deployments.replaceFirst("(?s)(name: canary.*?)image: " + IMAGE, "$1image: other")),
                 "with one image");
-        refuses(run("a: b: c"), "is no YAML");
+        refuses(run("a: b: c"), "is no YAML: line 1: expected one field");
     }
 
     private static void refuses(Cli said, String why) {
