@@ -18,11 +18,11 @@ final class SharedPaths {
      * The folders of the stack's inputs. Folders that contain the stack's own are left out, because they would let a change edit far
      * more than the stack uses. So are the folders of other root modules, which a change may not edit.
      *
-     * @param unitFiles the files that Terragrunt reads; those in folders above the unit, such as root.hcl, are listed one by one
+     * @param files the variable files and those that Terragrunt reads; any in folders above the stack, such as root.hcl, are listed one by one
      * @param sources the folders and files that the root module is generated from
      */
     static List<String> of(
-            String root, Stream<String> inputs, Set<String> unitFiles, Set<String> roots, Stream<String> sources) {
+            String root, Stream<String> inputs, Stream<String> files, Set<String> roots, Stream<String> sources) {
         Predicate<String> shareable = folder ->
                 !RepoPath.isWithin(root, folder) && !RepoPath.isWithin(folder, root) && !roots.contains(folder);
         Set<String> folders =
@@ -41,11 +41,10 @@ final class SharedPaths {
                                     : folder)
                     .collect(Collectors.toSet()));
         }
-        Stream<String> above = unitFiles.stream()
-                .filter(file -> RepoPaths.name(file).matches(".+\\.\\w+")
-                        && RepoPath.isWithin(root, RepoPaths.parent(file))
-                        && !RepoPaths.parent(file).equals(root)
-                        && !roots.contains(RepoPaths.parent(file)));
+        Stream<String> above = files.filter(file -> RepoPaths.name(file).matches(".+\\.\\w+")
+                && RepoPath.isWithin(root, RepoPaths.parent(file))
+                && !RepoPaths.parent(file).equals(root)
+                && !roots.contains(RepoPaths.parent(file)));
         return Stream.concat(Stream.concat(folders.stream(), above), sources)
                 .distinct()
                 .limit(MAX_PATHS)

@@ -12,6 +12,7 @@ import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.review.text.ChangeProgress;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -179,7 +180,8 @@ public final class ProposeCommand extends CliCommand {
                                     .map(line -> "\nIf all of that is intended, run:\n  " + line)
                                     .orElse(""));
         }
-        return ChangeState.needsAdministrator(change) || ProposalProgress.forgeNeedsAdministrator(change)
+        return ChangeState.needsAdministrator(change)
+                        || ChangeProgress.of(change).forgeNeedsAdministrator()
                 ? Exit.STALLED
                 : Exit.DONE;
     }

@@ -15,6 +15,7 @@ import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +60,7 @@ public record StateImport(String stack, String namespace, String name, String re
     private static boolean awaitsPullRequest(InfrastructureChange change) {
         ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
         boolean progressing = ChangeState.isBeforeReview(change)
-                ? status.nextActor == null || status.nextActor.equals("holdpoint")
+                ? ChangeProgress.of(change).isWithHoldpoint()
                 : status.phase == Phase.AwaitingApproval;
         return progressing
                 && (status.pullRequest == null

@@ -12,6 +12,7 @@ import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.Judgement;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.ReplanTurn;
@@ -20,6 +21,7 @@ import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.SplitView;
 import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.flow.pullrequest.IntakeStep;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Content;
@@ -44,7 +46,7 @@ record ControllerModel(World world, Change change) {
         };
         Optional<Hold> held = world.step(change, decision.step(), () -> perform(decision.step()));
         if (reports) {
-            change.status = held.orElse(new Hold(decision.because(), decision.next()));
+            change.status = held.orElse(new Hold(decision.because(), decision.next(), decision.cause()));
         }
     }
 
@@ -69,7 +71,8 @@ record ControllerModel(World world, Change change) {
                 round.previewed,
                 round.reported,
                 world.inFront(change)
-                        .<QueuePosition>map(it -> new QueuePosition.Busy("change " + it.id))
+                        .<QueuePosition>map(
+                                it -> new QueuePosition.Busy("change " + it.id, WaitReason.OTHER_CHANGE.cause()))
                         .orElseGet(QueuePosition.Clear::new),
                 new ImportStatus.NotNeeded(),
                 world.applyRun(change),
@@ -88,7 +91,8 @@ record ControllerModel(World world, Change change) {
                 StackMode.ENFORCE,
                 DraftState.NONE,
                 false,
-                ReplanTurn.atOnce());
+                ReplanTurn.atOnce(),
+                new LazyFact<>(Optional::empty));
     }
 
     private Optional<Hold> perform(Step step) {
@@ -115,6 +119,7 @@ record ControllerModel(World world, Change change) {
                 change.queued = false;
                 change.phase = FlowPhase.AWAITING_APPROVAL;
             }
+            case Step.RequeueApply requeue -> throw new AssertionError("the model's pods always have room");
             case Step.StartApply start -> change.round.pod = Change.Pod.STARTED;
             case Step.Merge merge -> {
                 return merge();
