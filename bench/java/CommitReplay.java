@@ -149,7 +149,7 @@ public final class CommitReplay {
                 status.head(),
                 Optional.of((own, spec) ->
                         StaticScan.whole(own, spec, listed -> List.of(), chosen.test(spec) ? modules : skip)),
-                LocalValues.NONE);
+                LocalValues.NONE, false, Map.of());
         RepositoryIndex index = RepositoryIndex.of(checkout, status.ignored());
         List<Stack> stacks = new ArrayList<>();
         for (var stack : Adoption.run(index, options, out, List.of()).stacks()) {

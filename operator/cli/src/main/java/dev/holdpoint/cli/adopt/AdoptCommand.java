@@ -4,7 +4,6 @@ import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.review.scan.StaticScan;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -114,7 +113,7 @@ public final class AdoptCommand extends CliCommand {
                 pullRequests,
                 Optional.ofNullable(engine),
                 status.head(),
-                offline ? Optional.empty() : Optional.of(downloads()),
+                offline ? Optional.empty() : Optional.of(AdoptOptions.downloads()),
                 LocalValues.NONE,
                 false,
                 unitEnvironment);
@@ -123,12 +122,6 @@ public final class AdoptCommand extends CliCommand {
         } catch (IOException e) {
             throw UserError.badInput("cannot write the stacks to " + out + ": " + cause(e));
         }
-    }
-
-    /** Downloads modules with the tokens of the environment. */
-    public static AdoptOptions.OutsideModules downloads() {
-        LocalModuleDownloads downloads = new LocalModuleDownloads(System.getenv());
-        return (own, stack) -> StaticScan.whole(own, stack, listed -> List.of(), downloads.of(stack));
     }
 
     private RepositoryIndex index(CheckoutStatus status) {

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.review.scan.StaticScan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,21 +28,15 @@ public record AdoptOptions(
         LocalValues localValues,
         boolean observe,
         Map<String, String> unitEnvironment) {
-    /** For stacks that apply. */
-    public AdoptOptions(
-            String repository,
-            List<String> policies,
-            List<String> requesters,
-            boolean pullRequests,
-            Optional<String> engine,
-            Optional<String> baseline,
-            Optional<OutsideModules> modules,
-            LocalValues localValues) {
-        this(repository, policies, requesters, pullRequests, engine, baseline, modules, localValues, false, Map.of());
-    }
     /** Downloads modules. */
     public interface OutsideModules {
         /** The tree with the modules that it calls from outside the repository. Throws {@code Stalled} or {@code Unavailable} if a download fails. */
         Tree.Reading complete(Tree own, StackSpec stack);
+    }
+
+    /** Downloads modules with the tokens of the environment. */
+    public static OutsideModules downloads() {
+        LocalModuleDownloads downloads = new LocalModuleDownloads(System.getenv());
+        return (own, stack) -> StaticScan.whole(own, stack, listed -> List.of(), downloads.of(stack));
     }
 }

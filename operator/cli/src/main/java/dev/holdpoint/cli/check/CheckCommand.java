@@ -4,7 +4,6 @@ import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.plan.EffectCounts;
-import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.review.text.ReviewModel;
 import dev.holdpoint.review.text.RuleBook;
 import dev.holdpoint.review.text.SarifJson;
@@ -75,7 +74,7 @@ public final class CheckCommand extends CliCommand {
             model.unmatchedGuards().forEach(note -> terminal.note("Note: " + Sentences.visible(note) + "."));
         }
         terminal.data(text);
-        return exit(model);
+        return VerdictText.exit(model);
     }
 
     /**
@@ -96,13 +95,5 @@ public final class CheckCommand extends CliCommand {
     private static String version() {
         return Optional.ofNullable(CheckCommand.class.getPackage().getImplementationVersion())
                 .orElse("0");
-    }
-
-    /** The exit code of a verdict; the same for {@code review}. */
-    static int exit(ReviewModel model) {
-        return switch (model.verdict()) {
-            case Verdict.Refused refused -> Exit.REFUSED;
-            case Verdict.Humans humans -> model.quorum().required() == 0 ? Exit.DONE : Exit.HUMANS;
-        };
     }
 }

@@ -50,7 +50,7 @@ public final class ReviewCommand extends CliCommand {
     protected int run() {
         ReviewModel model = input.judge(Optional.ofNullable(proposed));
         terminal.data(text(model));
-        return CheckCommand.exit(model);
+        return VerdictText.exit(model);
     }
 
     private String text(ReviewModel model) {

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.check;
 
+import dev.holdpoint.cli.Exit;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
@@ -76,5 +77,13 @@ record VerdictText(boolean colour) {
 
     private String paint(String text, int tone) {
         return colour ? "\u001b[1;" + tone + "m" + text + "\u001b[0m" : text;
+    }
+
+    /** The exit code of a verdict. */
+    static int exit(ReviewModel model) {
+        return switch (model.verdict()) {
+            case Verdict.Refused refused -> Exit.REFUSED;
+            case Verdict.Humans humans -> model.quorum().required() == 0 ? Exit.DONE : Exit.HUMANS;
+        };
     }
 }

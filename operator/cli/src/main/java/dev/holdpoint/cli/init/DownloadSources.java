@@ -5,7 +5,6 @@ import dev.holdpoint.api.ModuleDownloads;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.adopt.AdoptCommand;
 import dev.holdpoint.cli.adopt.AdoptOptions;
 import dev.holdpoint.settings.CrdSchema;
 import dev.holdpoint.settings.edit.SettingsYaml;
@@ -86,7 +85,7 @@ record DownloadSources(
 
     /** Downloads a stack's modules from where the operator will. */
     AdoptOptions.OutsideModules modules() {
-        AdoptOptions.OutsideModules downloads = AdoptCommand.downloads();
+        AdoptOptions.OutsideModules downloads = AdoptOptions.downloads();
         return (own, spec) -> {
             applyTo(spec);
             return downloads.complete(own, spec);

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The signing keys of the operator and the attestor, and the key that encrypts states and plans. All are private keys as text. */
-final class RoleKeys {
+public final class RoleKeys {
     private final String operator = signingKey("operator");
     private final String attestor = signingKey("attestor");
     private final String states;
@@ -48,7 +48,7 @@ final class RoleKeys {
     }
 
     /** As {@code openssl genpkey -algorithm X25519} writes it. */
-    private static String newStatesKey() {
+    public static String newStatesKey() {
         try {
             byte[] key = KeyPairGenerator.getInstance("X25519")
                     .generateKeyPair()

@@ -23,15 +23,7 @@ final class AdoptCloudTest {
 
     private AdoptedStack adopt(String text) throws IOException {
         AdoptRun.write(repository, "prod/main.tf", text + "\nresource \"aws_sqs_queue\" \"a\" {}\n");
-        AdoptOptions options = new AdoptOptions(
-                "infra",
-                List.of("production"),
-                List.of("ada"),
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                LocalValues.NONE);
+        AdoptOptions options = AdoptRun.options(Optional.empty(), LocalValues.NONE, false);
         List<AdoptedStack> stacks = Adoption.run(RepositoryIndex.of(repository, Set.of()), options, out, List.of())
                 .stacks();
         assertThat(stacks).hasSize(1);

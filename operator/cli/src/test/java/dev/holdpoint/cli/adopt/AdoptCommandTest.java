@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
-final class AdoptCommandTest {
+final class AdoptCommandTest extends InNewRepository {
     private static final String RESOURCE = "resource \"terraform_data\" \"a\" {}\n";
     private static final String NEEDY = """
             terraform {
@@ -35,16 +35,6 @@ final class AdoptCommandTest {
               sensitive = true
             }
             """;
-
-    @TempDir
-    private Path repository;
-
-    @TempDir
-    private Path out;
-
-    private AdoptRun adopt(String... files) throws IOException {
-        return AdoptRun.of(AdoptRun.write(repository, files), out);
-    }
 
     private Cli text(String... options) {
         return Cli.run(

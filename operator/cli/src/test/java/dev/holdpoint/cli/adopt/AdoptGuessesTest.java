@@ -7,29 +7,17 @@ import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.check.InputFiles;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code adopt} reads ambiguous layouts correctly, and reports each guess and each setting that it drops. */
-final class AdoptGuessesTest {
+final class AdoptGuessesTest extends InNewRepository {
     private static final String ROOT = "terraform {\n  backend \"s3\" {}\n}\nresource \"terraform_data\" \"it\" {}\n";
-
-    @TempDir
-    private Path repository;
-
-    @TempDir
-    private Path out;
-
-    private AdoptRun adopt(String... files) throws IOException {
-        return AdoptRun.of(AdoptRun.write(repository, files), out);
-    }
 
     /** Each file is PATH:VARIABLES, with one letter for each variable that it sets. */
     @ParameterizedTest

@@ -162,7 +162,9 @@ class AdoptLanguageTest {
                 Optional.empty(),
                 Optional.of((own, spec) -> StaticScan.whole(
                         own, spec, listed -> List.of(), module("terraform { required_version = \"1.6.6\" }"))),
-                LocalValues.NONE);
+                LocalValues.NONE,
+                false,
+                Map.of());
 
         AdoptReport report =
                 Adoption.run(RepositoryIndex.of(clone, Set.of()), options, folder.resolve("stacks"), List.of());

@@ -28,15 +28,10 @@ final class AdoptModulesTest {
 
     private AdoptedStack adopt(ModulePackage.Supply downloads) throws IOException {
         AdoptRun.write(repository, "prod/main.tf", "module \"inbox\" {\n source = \"acme/inbox/aws\"\n}\n");
-        AdoptOptions options = new AdoptOptions(
-                "infra",
-                List.of("production"),
-                List.of("ada"),
-                false,
-                Optional.empty(),
-                Optional.empty(),
+        AdoptOptions options = AdoptRun.options(
                 Optional.of((own, stack) -> StaticScan.whole(own, stack, listed -> List.of(), downloads)),
-                LocalValues.NONE);
+                LocalValues.NONE,
+                false);
         return Adoption.run(RepositoryIndex.of(repository, Set.of()), options, out, List.of())
                 .stacks()
                 .getFirst();

@@ -14,6 +14,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -104,5 +106,20 @@ public record AdoptRun(Path repository, Path folder, int exit, String output, St
             Cli scan = scan(name);
             assertThat(scan.exit()).as(name + ": " + scan.output()).isZero();
         }
+    }
+
+    /** For drafts without the command. */
+    static AdoptOptions options(Optional<AdoptOptions.OutsideModules> modules, LocalValues values, boolean observe) {
+        return new AdoptOptions(
+                "infra",
+                List.of("production"),
+                List.of("ada"),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                modules,
+                values,
+                observe,
+                Map.of());
     }
 }

@@ -23,17 +23,8 @@ class ObservedBackendTest {
     private DraftedStack draft(String backend) throws IOException {
         Files.writeString(
                 root.resolve("main.tf"), "terraform {\n" + backend + "\n}\nresource \"terraform_data\" \"app\" {}\n");
-        AdoptOptions options = new AdoptOptions(
-                "infra",
-                List.of("production"),
-                List.of("ada"),
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                new LocalValues((stack, files) -> false, Set.of(), Set.of()),
-                true,
-                Map.of());
+        AdoptOptions options =
+                AdoptRun.options(Optional.empty(), new LocalValues((stack, files) -> false, Set.of(), Set.of()), true);
         return Adoption.preview(
                         RepositoryIndex.of(root, CheckoutStatus.of(root).ignored()),
                         options,

@@ -60,15 +60,7 @@ class UntrackedFilesTest {
     private List<DraftedStack> drafts(RepositoryIndex index) {
         return Adoption.preview(
                         index.with(CheckoutStatus.workingCopy(root).orElseThrow()),
-                        new AdoptOptions(
-                                "infra",
-                                List.of("production"),
-                                List.of("ada"),
-                                false,
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                values),
+                        AdoptRun.options(Optional.empty(), values, false),
                         root.resolve("out"),
                         List.of(),
                         "A stack.",

@@ -11,22 +11,17 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.StackCheckStatus;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.TestUser;
 import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.admin.SettingsInGit;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.state.StateCli;
-import dev.holdpoint.controller.settings.SettingsReporter;
-import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.StackCheck;
-import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
-import dev.holdpoint.settings.CanonicalSettings;
-import dev.holdpoint.settings.PendingSettings;
 import dev.holdpoint.settings.edit.SettingsYaml;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Shop;
@@ -243,16 +238,7 @@ final class ObservedShop implements AutoCloseable {
     }
 
     private void reconcile() {
-        new SettingsRecorder(
-                        world.kube.client(),
-                        world.ports(),
-                        repository -> new GitLedger(
-                                world.ports().repositories().apply(repository),
-                                world.shop.root(),
-                                world.shop.key("attestor")),
-                        new PendingSettings(new CanonicalSettings(), world.shop.root()))
-                .record();
-        new SettingsReporter(world.kube.client(), Lister.uncached(world.kube.client()), world.ports()).report();
+        new SettingsInGit(world).deliver();
         InfrastructureStack stack = stack();
         StackCheck.request(stack)
                 .filter(any -> StackCheck.answer(stack).isEmpty())

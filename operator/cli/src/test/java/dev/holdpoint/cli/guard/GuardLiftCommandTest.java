@@ -162,8 +162,8 @@ final class GuardLiftCommandTest {
                 Files.readString(shop.file())
                         .replace("version: 2", "version: 3")
                         .replace(
-                                "  stack:",
-                                "  - {address: '" + DATABASE + "', until: '2026-11-26T00:00:00Z'}\n  stack:"));
+                                "  lifts:",
+                                "  lifts:\n  - {address: '" + DATABASE + "', until: '2026-11-26T00:00:00Z'}"));
         assertBad("lifts that you have not signed", "y\n", GUARD, DATABASE);
     }
 

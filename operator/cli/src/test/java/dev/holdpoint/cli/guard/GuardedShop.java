@@ -1,18 +1,13 @@
 package dev.holdpoint.cli.guard;
 
 import dev.holdpoint.api.DeletionGuard;
-import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.TestUser;
+import dev.holdpoint.cli.admin.SettingsInGit;
 import dev.holdpoint.cli.install.InstallFolder;
 import dev.holdpoint.cli.state.StateCli;
-import dev.holdpoint.controller.settings.SettingsReporter;
-import dev.holdpoint.git.ledger.GitLedger;
-import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
-import dev.holdpoint.settings.CanonicalSettings;
-import dev.holdpoint.settings.PendingSettings;
 import dev.holdpoint.settings.edit.SettingsYaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +38,7 @@ public record GuardedShop(ShopWorld world, TestUser user) {
                         "DeletionGuard",
                         guard.getMetadata().getName(),
                         guard.getSpec()));
-        reconcile();
+        new SettingsInGit(world).deliver();
         return this;
     }
 
@@ -70,22 +65,9 @@ public record GuardedShop(ShopWorld world, TestUser user) {
         while (!command.isDone()) {
             Poller.pause(Duration.ofMillis(50));
             if (!world.kube.writes().isEmpty()) {
-                reconcile();
+                new SettingsInGit(world).deliver();
             }
         }
         return command.join();
-    }
-
-    private void reconcile() {
-        new SettingsRecorder(
-                        world.kube.client(),
-                        world.ports(),
-                        repository -> new GitLedger(
-                                world.ports().repositories().apply(repository),
-                                world.shop.root(),
-                                world.shop.key("attestor")),
-                        new PendingSettings(new CanonicalSettings(), world.shop.root()))
-                .record();
-        new SettingsReporter(world.kube.client(), Lister.uncached(world.kube.client()), world.ports()).report();
     }
 }

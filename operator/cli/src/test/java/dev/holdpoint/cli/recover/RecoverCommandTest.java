@@ -14,6 +14,7 @@ import dev.holdpoint.attestor.housekeeping.RecoveryGrants;
 import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.init.RoleKeys;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Fact;
@@ -51,11 +52,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPairGenerator;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +94,7 @@ class RecoverCommandTest {
         };
         git.append(shop.founding().toArray(Fact[]::new));
         git.append(shop.vote("ada", "approve", 1), shop.approved(1, 4, "ada"), new PodIntended(ORDER, "a-pod"));
-        String key = newStateKey();
+        String key = RoleKeys.newStatesKey();
         String publicKey = PrivateKeys.publicKeys(key).getFirst();
         cipher = HybridCipher.of(key, publicKey);
         Files.writeString(home.resolve("states.key"), key);
@@ -112,15 +111,6 @@ class RecoverCommandTest {
             Files.writeString(file(object.getKind()), yaml.asYaml(shop.signed(object, "ada", "ben")));
         }
         waitingKeys("attestor2");
-    }
-
-    private static String newStateKey() throws Exception {
-        byte[] key = KeyPairGenerator.getInstance("X25519")
-                .generateKeyPair()
-                .getPrivate()
-                .getEncoded();
-        return "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(key)
-                + "\n-----END PRIVATE KEY-----\n";
     }
 
     private Path file(String kind) {
@@ -356,7 +346,7 @@ class RecoverCommandTest {
         Files.writeString(repository, Files.readString(repository).replace("git.shop.example", "other.example"));
         assertThat(prepare().output()).contains("would not be in force");
 
-        Files.writeString(home.resolve("states.key"), newStateKey());
+        Files.writeString(home.resolve("states.key"), RoleKeys.newStatesKey());
         assertThat(prepare().output()).contains("does not contain the private key");
     }
 
