@@ -5,7 +5,7 @@ import static dev.holdpoint.e2e.dist.TestArchive.IMAGE;
 import static dev.holdpoint.e2e.dist.TestArchive.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.cli.install.Home;
+import dev.holdpoint.cli.folder.Home;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.GoTool;

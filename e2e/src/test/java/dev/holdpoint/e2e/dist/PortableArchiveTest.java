@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.holdpoint.cli.install.Home;
+import dev.holdpoint.cli.folder.Home;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.testing.GitShop;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.init.AwsApplyRoles;
+import dev.holdpoint.cli.folder.AwsApplyRoles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

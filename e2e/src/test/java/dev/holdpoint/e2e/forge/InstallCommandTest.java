@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.install.PrivateFolder;
+import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.e2e.cluster.BareCluster;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.ClusterExtension;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.admission.canary.SecretReaders;
 import dev.holdpoint.admission.policy.Profile;
 import dev.holdpoint.admission.policy.RuleText;
-import dev.holdpoint.cli.settings.SettingsReleaseCommand;
+import dev.holdpoint.cli.admin.SettingsReleaseCommand;
 import dev.holdpoint.e2e.cluster.BareCluster;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.Command;

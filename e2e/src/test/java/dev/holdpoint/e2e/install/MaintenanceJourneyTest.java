@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

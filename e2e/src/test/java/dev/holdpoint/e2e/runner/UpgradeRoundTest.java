@@ -11,7 +11,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.adopt.AdoptCommand;
+import dev.holdpoint.cli.init.AdoptCommand;
 import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.core.plan.ProgramLock;
 import dev.holdpoint.e2e.cluster.Authority;

@@ -9,8 +9,11 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.elements.GivenClassesConjunction;
+import dev.holdpoint.cli.route.SettingsRoute;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +41,43 @@ final class ArchitectureRules {
             "secrets",
             "planfile",
             "check");
+
+    /** The CLI's packages from the lowest to the highest. */
+    private static final List<String> CLI = List.of(
+            "host",
+            "",
+            "clone",
+            "settings",
+            "folder",
+            "stateimport",
+            "doctor",
+            "workstation",
+            "route",
+            "cdk",
+            "adopt",
+            "ci",
+            "checkout",
+            "hook",
+            "agent",
+            "check",
+            "approval",
+            "show",
+            "ledger",
+            "report",
+            "state",
+            "propose",
+            "follow",
+            "notifications",
+            "guard",
+            "cutover",
+            "install",
+            "init",
+            "recover",
+            "admin");
+
+    /** Shared work of the CLI, which declares no command. */
+    private static final String CLI_WORK =
+            "host|clone|settings|folder|stateimport|doctor|workstation|route|adopt|ci|checkout";
 
     /** Code that decides; it reaches the outside through {@code ports} alone. */
     private static final String[] DECIDING = {
@@ -68,6 +108,8 @@ final class ArchitectureRules {
         "admission.canary.."
     };
 
+    private static final String COMMAND = "picocli.CommandLine$Command";
+
     private final String root;
 
     ArchitectureRules(String root) {
@@ -88,6 +130,26 @@ final class ArchitectureRules {
         rules.put("SSH has one home", home("org.apache.sshd..", "git.."));
         rules.put("picocli has one home", home("picocli..", "cli..", "mcp..", "app.."));
         rules.put("only the CLI's commands and options use picocli", picocliOnlyParses());
+        rules.put(
+                "the CLI's packages point left",
+                classes().that().resideInAPackage(root + ".cli..").should(new PointsLeft(root + ".cli", CLI)));
+        rules.put(
+                "the CLI's shared work has no command",
+                noClasses()
+                        .that()
+                        .haveNameMatching(".*\\.cli\\.(" + CLI_WORK + ")\\..*")
+                        .should()
+                        .beAnnotatedWith(COMMAND));
+        rules.put("a command is no library", commandsAreNotCalled());
+        rules.put(
+                "the CLI edits settings through one buffer", inCliOnly("SettingsBuffer", ".*\\.SettingsRewrite\\..*"));
+        rules.put("only the one editor knows where YAML values end", oneYamlEditor());
+        rules.put(
+                "only other programs get temporary folders",
+                inCliOnly(
+                        "TemporaryFolder|KeygenSigner|TagSigner|RoleKeys|LocalEngine|EngineCall|BaseCheckout|NewStacks|FetchedLedger",
+                        ".*(TemporaryFolder.create|Files.createTempDirectory)"));
+        rules.put("nothing asks which route settings take", routesAreNotTested());
         rules.put("the CLI has one error for bad input", oneUserError());
         rules.put(
                 "the CLI reaches picocli's streams and errors in one place",
@@ -274,6 +336,41 @@ final class ArchitectureRules {
                 .accessTargetWhere(DescribedPredicate.describe(
                         members,
                         access -> (access.getTargetOwner().getName() + "." + access.getName()).matches(members)));
+    }
+
+    private ArchRule commandsAreNotCalled() {
+        return noClasses()
+                .that()
+                .resideInAPackage(root + ".cli..")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "another command",
+                        access -> access.getTargetOwner().isAnnotatedWith(COMMAND)
+                                && access.getTargetOwner().getModifiers().contains(JavaModifier.FINAL)
+                                && !access.getOriginOwner()
+                                        .getName()
+                                        .startsWith(access.getTargetOwner().getName())));
+    }
+
+    private ArchRule oneYamlEditor() {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(packages("cli..", "settings.."))
+                .and()
+                .doNotHaveSimpleName("YamlLayout")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "a node's end", access -> access.getName().equals("getEndMark")));
+    }
+
+    private ArchRule routesAreNotTested() {
+        return noClasses()
+                .that()
+                .resideInAPackage(root + ".cli..")
+                .should(ArchCondition.from(DescribedPredicate.<JavaClass>describe(
+                        "test for a route",
+                        type -> type.getInstanceofChecks().stream()
+                                .anyMatch(it -> it.getRawType().isAssignableTo(SettingsRoute.class)))));
     }
 
     private ArchRule picocliOnlyParses() {

@@ -3,9 +3,9 @@ package dev.holdpoint.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.admin.SettingsCommand;
-import dev.holdpoint.cli.adopt.AdoptCommand;
 import dev.holdpoint.cli.check.CheckCommand;
 import dev.holdpoint.cli.check.ScanCommand;
+import dev.holdpoint.cli.init.AdoptCommand;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,5 @@
 package dev.holdpoint.cli.admin;
 
-import dev.holdpoint.cli.settings.SettingsEditCommand;
-import dev.holdpoint.cli.settings.SettingsReleaseCommand;
-import dev.holdpoint.cli.settings.SettingsSignCommand;
-import dev.holdpoint.cli.settings.SettingsVerifyCommand;
 import picocli.CommandLine.Command;
 
 /** The subcommands of {@code settings}. */

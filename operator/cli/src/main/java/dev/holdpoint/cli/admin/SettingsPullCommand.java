@@ -2,9 +2,9 @@ package dev.holdpoint.cli.admin;
 
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.install.FolderContents;
-import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.cli.ledger.CloneOptions;
+import dev.holdpoint.cli.clone.CloneOptions;
+import dev.holdpoint.cli.folder.FolderContents;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.SettingsTree;

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.agent;
 
 import dev.holdpoint.cli.ClusterOptions;
+import dev.holdpoint.cli.EksSession;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.EksSession;
 import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.review.text.Sentences;

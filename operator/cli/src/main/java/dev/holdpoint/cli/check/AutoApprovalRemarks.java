@@ -3,6 +3,7 @@ package dev.holdpoint.cli.check;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StandingRuleSpec;
+import dev.holdpoint.cli.SpecFile;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.review.derive.EffectivePolicies;

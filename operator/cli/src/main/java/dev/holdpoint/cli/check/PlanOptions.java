@@ -5,6 +5,8 @@ import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.InputFiles;
+import dev.holdpoint.cli.SpecFile;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.apply.Calendar;
 import dev.holdpoint.core.approval.Electorate;

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.check;
 
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.RosterSpec;
+import dev.holdpoint.cli.InputFiles;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Electorate;
 import dev.holdpoint.core.approval.Quorum;

@@ -2,7 +2,12 @@ package dev.holdpoint.cli.check;
 
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.CliCommand;
+import dev.holdpoint.cli.InputFiles;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.checkout.Checkout;
+import dev.holdpoint.cli.checkout.CheckoutScan;
+import dev.holdpoint.cli.checkout.ModuleFolders;
+import dev.holdpoint.cli.checkout.ScanResult;
 import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.core.scan.ModulePackage;
 import java.io.IOException;

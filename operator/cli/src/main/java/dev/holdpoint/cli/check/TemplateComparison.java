@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.check;
 
+import dev.holdpoint.cli.InputFiles;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.cdk.CloudAssembly;
 import dev.holdpoint.core.plan.Address;

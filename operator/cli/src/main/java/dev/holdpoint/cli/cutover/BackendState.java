@@ -1,6 +1,6 @@
 package dev.holdpoint.cli.cutover;
 
-import dev.holdpoint.cli.state.StateFile;
+import dev.holdpoint.cli.stateimport.StateFile;
 import java.util.Optional;
 
 /**

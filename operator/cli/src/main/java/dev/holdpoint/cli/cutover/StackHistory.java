@@ -1,6 +1,6 @@
 package dev.holdpoint.cli.cutover;
 
-import dev.holdpoint.cli.ledger.StackEntries;
+import dev.holdpoint.cli.clone.StackEntries;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Proven;

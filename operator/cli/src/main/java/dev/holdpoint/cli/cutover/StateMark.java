@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.cutover;
 
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.cli.state.StateFile;
+import dev.holdpoint.cli.stateimport.StateFile;
 
 /** Identifies a version of a state. A digest would not do, because {@code state pull} encodes the state anew each time. */
 record StateMark(String lineage, long serial) {

@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.init;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.cli.install.PrivateFolder;
+import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.kubernetes.Namespaces;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.SettingsFolder;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.git.Trust;

@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.init;
 
+import dev.holdpoint.cli.EksSession;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.EksSession;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -11,7 +11,7 @@ import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.Adoption;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Roster;

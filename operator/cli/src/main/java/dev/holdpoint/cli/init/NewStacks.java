@@ -17,7 +17,7 @@ import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.adopt.CheckoutStatus;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
 import dev.holdpoint.cli.ci.CiFiles;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.ports.StateBackend;

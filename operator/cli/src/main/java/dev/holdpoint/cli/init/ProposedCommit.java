@@ -4,7 +4,7 @@ import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.Adoption;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;

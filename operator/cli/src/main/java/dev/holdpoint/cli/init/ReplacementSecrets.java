@@ -3,7 +3,7 @@ package dev.holdpoint.cli.init;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
-import dev.holdpoint.cli.install.PrivateFolder;
+import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.forge.ForgeAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.cli.host.ProgramCall;
-import dev.holdpoint.cli.install.PrivateFolder;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.encryption.PrivateKeys;
 import dev.holdpoint.ports.Stalled;

@@ -6,7 +6,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.UserKey;

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.cli.install.PrivateFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
+import dev.holdpoint.cli.folder.PrivateFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.approval.SshPublicKey;
 import java.nio.file.Files;

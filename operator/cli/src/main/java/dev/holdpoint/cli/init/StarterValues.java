@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.cli.EgressRule;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.Home;
+import dev.holdpoint.cli.folder.Home;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.settings.YamlDocuments;

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.install;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.folder.FolderSettings;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;

@@ -6,6 +6,7 @@ import dev.holdpoint.api.ForgeProblemStatus;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.doctor.ForgeFindings;
+import dev.holdpoint.cli.folder.FolderSettings;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.settings.proposal.SettingsSet;

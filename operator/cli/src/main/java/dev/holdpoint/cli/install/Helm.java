@@ -2,6 +2,8 @@ package dev.holdpoint.cli.install;
 
 import dev.holdpoint.admission.policy.Hardening;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.folder.ChartValues;
+import dev.holdpoint.cli.folder.Home;
 import dev.holdpoint.cli.host.ProgramCall;
 import java.io.IOException;
 import java.nio.file.Path;

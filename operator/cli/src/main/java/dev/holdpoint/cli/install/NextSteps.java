@@ -3,6 +3,8 @@ package dev.holdpoint.cli.install;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.UserTerminal;
+import dev.holdpoint.cli.folder.FolderSettings;
+import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.kubernetes.KubeSecrets;
 import dev.holdpoint.kubernetes.Namespaces;
 import io.fabric8.kubernetes.api.model.Namespace;

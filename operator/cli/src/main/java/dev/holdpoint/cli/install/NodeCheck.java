@@ -2,6 +2,7 @@ package dev.holdpoint.cli.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.ClusterObjects;
+import dev.holdpoint.cli.folder.ChartValues;
 import dev.holdpoint.ports.RunLabels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Node;

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.folder.FolderSettings;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;

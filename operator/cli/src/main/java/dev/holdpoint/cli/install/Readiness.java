@@ -3,6 +3,8 @@ package dev.holdpoint.cli.install;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.doctor.SettingsProblem;
+import dev.holdpoint.cli.folder.FolderSettings;
+import dev.holdpoint.cli.route.ClusterSettings;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.install;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.folder.ChartValues;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPrivateKey;

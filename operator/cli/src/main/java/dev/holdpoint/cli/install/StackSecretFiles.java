@@ -3,6 +3,8 @@ package dev.holdpoint.cli.install;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.folder.FolderSettings;
+import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.KubeSecrets;
 import io.fabric8.kubernetes.api.model.Secret;

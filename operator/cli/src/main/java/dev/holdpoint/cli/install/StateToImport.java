@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.review.text.ImportCommandLine;

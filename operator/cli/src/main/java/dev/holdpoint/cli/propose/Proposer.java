@@ -15,7 +15,7 @@ import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.check.StackCheckout;
+import dev.holdpoint.cli.checkout.StackCheckout;
 import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;

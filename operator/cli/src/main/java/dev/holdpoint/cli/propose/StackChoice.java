@@ -3,7 +3,7 @@ package dev.holdpoint.cli.propose;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.check.StackCheckout;
+import dev.holdpoint.cli.checkout.StackCheckout;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.scan.RootFolders;

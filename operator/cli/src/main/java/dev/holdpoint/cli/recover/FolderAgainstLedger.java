@@ -7,7 +7,7 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.FolderContents;
+import dev.holdpoint.cli.folder.FolderContents;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;

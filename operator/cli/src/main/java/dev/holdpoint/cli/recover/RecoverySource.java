@@ -3,7 +3,7 @@ package dev.holdpoint.cli.recover;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.ledger.FetchedLedger;
+import dev.holdpoint.cli.clone.FetchedLedger;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.Cipher;

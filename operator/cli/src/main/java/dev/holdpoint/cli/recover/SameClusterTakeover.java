@@ -12,7 +12,7 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.SettingsTree;

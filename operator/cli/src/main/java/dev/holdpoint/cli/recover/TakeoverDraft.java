@@ -5,7 +5,7 @@ import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.api.RecoverySpec;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.FolderContents;
+import dev.holdpoint.cli.folder.FolderContents;
 import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.settings.CanonicalSettings;

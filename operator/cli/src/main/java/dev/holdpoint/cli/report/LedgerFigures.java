@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.report;
 
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.ledger.StackEntries;
+import dev.holdpoint.cli.clone.StackEntries;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.ChangeSummary;

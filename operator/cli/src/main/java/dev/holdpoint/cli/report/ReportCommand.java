@@ -3,7 +3,7 @@ package dev.holdpoint.cli.report;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
-import dev.holdpoint.cli.ledger.CloneOptions;
+import dev.holdpoint.cli.clone.CloneOptions;
 import dev.holdpoint.cli.ledger.LedgerOptions;
 import dev.holdpoint.core.digest.Sha256;
 import java.time.InstantSource;

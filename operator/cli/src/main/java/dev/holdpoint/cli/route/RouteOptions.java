@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.route;
 
 import dev.holdpoint.cli.UserTerminal;
-import dev.holdpoint.cli.ledger.CloneOptions;
+import dev.holdpoint.cli.clone.CloneOptions;
 import dev.holdpoint.cli.settings.SigningKeyOption;
 import dev.holdpoint.core.digest.Sha256;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.InputFiles;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.check.InputFiles;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * @param basis why this roster was chosen
  *
  */
-record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
-    enum Basis {
+public record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
+    public enum Basis {
         /** It is taken to be in force. */
         IN_FORCE,
         /** It is a first roster that is itself being signed, by all its members. */
@@ -40,7 +40,7 @@ record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
      * The roster that was named; for an edit of the roster, its previous version; else the only one in the file, its
      * folder or the folder above.
      */
-    static Optional<EditSigners> find(Optional<Path> named, Path file, List<SettingsDraft> drafts) {
+    public static Optional<EditSigners> find(Optional<Path> named, Path file, List<SettingsDraft> drafts) {
         if (named.isPresent()) {
             ApproverRoster object = SettingsReader.roster(named.get());
             return Optional.of(new EditSigners(
@@ -102,14 +102,14 @@ record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
     }
 
     /** The user's key in {@code ~/.ssh} whose signature counts. */
-    Optional<UserKey> ownKey(Map<String, String> environment) {
+    public Optional<UserKey> ownKey(Map<String, String> environment) {
         return UserKey.all(environment).stream()
                 .filter(own -> accepts(own.key()))
                 .findFirst();
     }
 
     /** Whether a signature with this key counts. */
-    boolean accepts(SshPublicKey key) {
+    public boolean accepts(SshPublicKey key) {
         return roster.content().people().stream()
                 .filter(person -> basis == Basis.FIRST
                         || roster.content().settingsSigners().contains(person.name()))
@@ -118,7 +118,7 @@ record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
     }
 
     /** Which signatures this document lacks; empty if it has enough. */
-    List<String> missing(SettingsDocument edited) {
+    public List<String> missing(SettingsDocument edited) {
         return standing(edited) instanceof Standing.NotInForce(var reasons) ? reasons : List.of();
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param signed the version that was signed before the edit, if it can be found
  */
-record SettingsDraft(SettingsDocument document, Optional<SettingsDocument> signed, long version) {
+public record SettingsDraft(SettingsDocument document, Optional<SettingsDocument> signed, long version) {
     /** The search for the signed version stops after this many commits of the file. */
     private static final int MAX_COMMITS = 20;
 
@@ -24,7 +24,7 @@ record SettingsDraft(SettingsDocument document, Optional<SettingsDocument> signe
      * @param before the file's documents before the editor ran
      * @param raise false to keep the version that is written
      */
-    static SettingsDraft of(Path file, SettingsDocument document, List<SettingsDocument> before, boolean raise) {
+    public static SettingsDraft of(Path file, SettingsDocument document, List<SettingsDocument> before, boolean raise) {
         long written = document.id().version();
         if (!DocumentSignatures.valid(document).isEmpty()) {
             return new SettingsDraft(document, Optional.empty(), written);
@@ -43,18 +43,18 @@ record SettingsDraft(SettingsDocument document, Optional<SettingsDocument> signe
     }
 
     /** Whether the version or the list of signatures must be rewritten. */
-    boolean needsRevision() {
+    public boolean needsRevision() {
         return version != document.id().version() || staleSignatures() > 0;
     }
 
     /** The document with its version, and without stale signatures. */
-    SettingsDocument revised() {
+    public SettingsDocument revised() {
         CanonicalSettings texts = new CanonicalSettings();
         SettingsDocument next = texts.document(texts.unsigned(texts.object(document), version));
         return new SettingsDocument(next.id(), next.canonical(), DocumentSignatures.valid(document));
     }
 
-    int staleSignatures() {
+    public int staleSignatures() {
         return document.signatures().size() - DocumentSignatures.valid(document).size();
     }
 
@@ -92,7 +92,7 @@ record SettingsDraft(SettingsDocument document, Optional<SettingsDocument> signe
     }
 
     /** None of a text that is not valid settings. */
-    static List<SettingsDocument> documents(String text) {
+    public static List<SettingsDocument> documents(String text) {
         try {
             return SettingsFile.read("", text).stream()
                     .map(new CanonicalSettings()::document)

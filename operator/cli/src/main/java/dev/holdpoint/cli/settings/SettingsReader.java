@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.cli.InputFiles;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.check.InputFiles;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.settings.CanonicalSettings;
@@ -33,7 +33,7 @@ public final class SettingsReader {
         return objects(file, text(file));
     }
 
-    static List<HasMetadata> objects(Path file, String text) {
+    public static List<HasMetadata> objects(Path file, String text) {
         try {
             List<HasMetadata> objects = SettingsFile.read(file.toString(), text);
             if (objects.isEmpty()) {
@@ -49,7 +49,7 @@ public final class SettingsReader {
     }
 
     /** The one roster among these, if any. */
-    static Optional<ApproverRoster> roster(Path file, List<HasMetadata> objects) {
+    public static Optional<ApproverRoster> roster(Path file, List<HasMetadata> objects) {
         List<ApproverRoster> rosters = objects.stream()
                 .filter(ApproverRoster.class::isInstance)
                 .map(ApproverRoster.class::cast)

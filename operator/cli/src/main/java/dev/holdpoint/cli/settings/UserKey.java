@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.settings;
 
+import dev.holdpoint.cli.InputFiles;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.check.InputFiles;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.approval.SshPublicKey;

@@ -1,2 +1,2 @@
-/** Edits, signs and verifies settings. */
+/** Reads, edits and signs settings files. */
 package dev.holdpoint.cli.settings;

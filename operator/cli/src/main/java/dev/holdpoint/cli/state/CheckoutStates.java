@@ -6,6 +6,8 @@ import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.host.Programs;
+import dev.holdpoint.cli.stateimport.EngineCall;
+import dev.holdpoint.cli.stateimport.StateFile;
 import dev.holdpoint.core.scan.RemoteStateAddress;
 import dev.holdpoint.review.text.ImportCommandLine;
 import dev.holdpoint.review.text.Sentences;

@@ -6,6 +6,8 @@ import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.stateimport.ImportProgress;
+import dev.holdpoint.cli.stateimport.StateChanges;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.RestoreSources;
 import dev.holdpoint.kubernetes.storage.StateClient;

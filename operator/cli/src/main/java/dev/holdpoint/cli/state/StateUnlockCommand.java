@@ -6,6 +6,7 @@ import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.stateimport.StateChanges;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.ForcedUnlock;
 import dev.holdpoint.kubernetes.storage.StateClient;

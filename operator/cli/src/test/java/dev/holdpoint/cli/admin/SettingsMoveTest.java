@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.TestUser;
-import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.cli.settings.SettingsSignCommand;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.reconcile.ShopWorld;

@@ -6,7 +6,7 @@ import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
-import dev.holdpoint.cli.check.InputFiles;
+import dev.holdpoint.cli.InputFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -18,7 +18,7 @@ import dev.holdpoint.api.StagingSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Pasted;
-import dev.holdpoint.cli.settings.SettingsSignCommand;
+import dev.holdpoint.cli.admin.SettingsSignCommand;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.ledger.ChangeEnded;

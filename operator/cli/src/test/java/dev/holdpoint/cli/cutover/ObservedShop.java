@@ -16,7 +16,7 @@ import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.TestUser;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.admin.SettingsInGit;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.Installation;

@@ -9,7 +9,7 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.Pasted;
 import dev.holdpoint.cli.TestUser;
-import dev.holdpoint.cli.settings.SettingsSignCommand;
+import dev.holdpoint.cli.admin.SettingsSignCommand;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.ShopAtWork;

@@ -5,7 +5,7 @@ import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.TestUser;
 import dev.holdpoint.cli.admin.SettingsInGit;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.settings.edit.SettingsYaml;

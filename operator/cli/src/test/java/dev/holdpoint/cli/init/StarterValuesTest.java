@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.EgressRule;
-import dev.holdpoint.cli.install.Home;
+import dev.holdpoint.cli.folder.Home;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

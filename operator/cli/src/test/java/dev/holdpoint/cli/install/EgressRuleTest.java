@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.cli.EgressRule;
+import dev.holdpoint.cli.folder.ChartValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

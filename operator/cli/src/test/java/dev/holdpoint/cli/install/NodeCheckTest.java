@@ -3,6 +3,7 @@ package dev.holdpoint.cli.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.holdpoint.cli.folder.ChartValues;
 import dev.holdpoint.testing.KubeServer;
 import java.io.IOException;
 import java.nio.file.Path;

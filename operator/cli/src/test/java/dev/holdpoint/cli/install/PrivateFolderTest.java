@@ -8,6 +8,8 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.TerragruntSpec;
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.folder.FolderSettings;
+import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.cli.state.ImportCluster;
 import dev.holdpoint.review.text.ImportCommandLine;
 import dev.holdpoint.testing.KubeServer;

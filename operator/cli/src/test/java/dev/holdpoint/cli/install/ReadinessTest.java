@@ -13,6 +13,8 @@ import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import dev.holdpoint.cli.doctor.DoctorReport;
 import dev.holdpoint.cli.doctor.ForgeFindings;
 import dev.holdpoint.cli.doctor.SettingsFindings;
+import dev.holdpoint.cli.folder.FolderSettings;
+import dev.holdpoint.cli.route.ClusterSettings;
 import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.kubernetes.Namespaces;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.doctor.DoctorChecks;
 import dev.holdpoint.cli.doctor.SettingsFindings;
+import dev.holdpoint.cli.folder.ChartValues;
+import dev.holdpoint.cli.folder.FolderSettings;
+import dev.holdpoint.cli.folder.InstallFolder;
+import dev.holdpoint.cli.route.ClusterSettings;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.testing.KubeServer;
 import java.nio.file.Path;

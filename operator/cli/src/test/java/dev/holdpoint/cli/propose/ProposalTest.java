@@ -10,7 +10,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.check.StackCheckout;
+import dev.holdpoint.cli.checkout.StackCheckout;
 import dev.holdpoint.cli.clone.GitWork;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.admin.SettingsInGit;
 import dev.holdpoint.cli.doctor.SettingsProblem;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.digest.Sha256;

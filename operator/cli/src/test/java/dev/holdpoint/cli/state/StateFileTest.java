@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.stateimport.StateFile;
 import dev.holdpoint.ports.StateStore;
 import java.io.IOException;
 import java.nio.charset.Charset;
