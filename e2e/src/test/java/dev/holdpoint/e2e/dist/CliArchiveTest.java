@@ -97,7 +97,8 @@ class CliArchiveTest {
         Home found = new Home(home);
 
         assertThat(found.image()).contains(IMAGE);
-        assertThat(found.installerManifest()).hasSameTextualContentAs(new Home(ROOT).installerManifest());
+        assertThat(found.root().resolve("manifests/installer/rbac.yaml"))
+                .hasSameTextualContentAs(ROOT.resolve("manifests/installer/rbac.yaml"));
         Command.Result rendered = run(
                 found.helm().orElseThrow().toString(),
                 "template",

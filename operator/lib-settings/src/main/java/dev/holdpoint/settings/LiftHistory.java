@@ -20,6 +20,7 @@ import dev.holdpoint.review.derive.Lift;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,6 +134,14 @@ public final class LiftHistory {
                                 .collect(Collectors.toSet()),
                         Objects.requireNonNullElse(lift.resource, ""),
                         Set.copyOf(Objects.requireNonNullElse(lift.attributes, List.of()))));
+    }
+
+    /** When a lift expires, or its backup is too old. */
+    public static Instant end(GuardLift lift) {
+        Instant until = moment(lift.until);
+        return lift.backup == null
+                ? until
+                : Collections.min(List.of(until, backup(lift.backup).end()));
     }
 
     private static TestedBackup backup(BackupRecord signed) {

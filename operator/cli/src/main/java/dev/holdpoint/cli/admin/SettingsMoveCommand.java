@@ -6,7 +6,6 @@ import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.folder.FolderContents;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.route.InstallerRoute;
 import dev.holdpoint.cli.route.LedgerSettings;
@@ -51,7 +50,8 @@ public final class SettingsMoveCommand extends CliCommand {
     @Override
     protected int run() {
         InstallFolder folder = new InstallFolder(root);
-        LedgerSettings ledger = options.ledger(terminal, Optional.of(new FolderContents(folder).rosterPin()));
+        LedgerSettings ledger =
+                options.ledger(terminal, Optional.of(folder.chartValues().rosterPin()));
         if (ledger.repository().settingsPath == null && !optIn(ledger)) {
             terminal.say("When you have their signatures, run this command again.");
             return Exit.HUMANS;

@@ -3,7 +3,6 @@ package dev.holdpoint.cli.admin;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.clone.CloneOptions;
-import dev.holdpoint.cli.folder.FolderContents;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.cli.settings.SettingsBuffer;
@@ -43,7 +42,8 @@ public final class SettingsPullCommand extends CliCommand {
     @Override
     protected int run() {
         Optional<InstallFolder> named = Optional.ofNullable(root).map(InstallFolder::new);
-        LedgerSettings ledger = LedgerSettings.of(clone, terminal, named.map(it -> new FolderContents(it).rosterPin()));
+        LedgerSettings ledger = LedgerSettings.of(
+                clone, terminal, named.map(it -> it.chartValues().rosterPin()));
         Path folder = named.map(InstallFolder::settings)
                 .orElseGet(() -> Path.of(ledger.remote().git().value("rev-parse", "--show-toplevel"), ledger.folder()));
         SettingsTree tree = new SettingsTree(

@@ -4,6 +4,7 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.settings.EditSigners;
 import dev.holdpoint.cli.settings.MissingSignatures;
 import dev.holdpoint.cli.settings.SettingsBuffer;
@@ -11,7 +12,6 @@ import dev.holdpoint.cli.settings.SettingsDraft;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.cli.settings.SettingsSigner;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.review.text.Sentences;
@@ -53,7 +53,6 @@ public final class SettingsSignCommand extends CliCommand {
     private String person;
 
     private final String program;
-    private final Map<String, String> environment;
 
     public SettingsSignCommand() {
         this("ssh-keygen");
@@ -64,8 +63,8 @@ public final class SettingsSignCommand extends CliCommand {
     }
 
     public SettingsSignCommand(String program, Map<String, String> environment) {
+        super(UserSession.ofProcess().with(environment));
         this.program = program;
-        this.environment = environment;
     }
 
     @Override
@@ -113,7 +112,7 @@ public final class SettingsSignCommand extends CliCommand {
         return EditSigners.find(Optional.empty(), anchor.file(), drafts)
                 .orElseThrow(() -> UserError.badInput(
                         "there is no roster in or beside " + file + " in which to find your key; name it with --key"))
-                .ownKey(environment)
+                .ownKey(user.environment())
                 .map(UserKey::file)
                 .orElseThrow(() ->
                         UserError.badInput("no key in ~/.ssh belongs to a settings signer; name yours with --key"));
@@ -124,20 +123,16 @@ public final class SettingsSignCommand extends CliCommand {
     }
 
     private void demandTheirs(Roster roster, SshPublicKey signer) {
-        if (roster.person(person).filter(named -> has(named, signer)).isEmpty()) {
+        if (roster.nameOf(signer).filter(person::equals).isEmpty()) {
             throw UserError.badInput(
                     "the key " + signer.fingerprint() + " is not " + person + "'s on the roster in " + file);
         }
     }
 
     private void demandListed(Roster roster, SshPublicKey signer) {
-        if (roster.content().people().stream().noneMatch(one -> has(one, signer))) {
+        if (roster.nameOf(signer).isEmpty()) {
             throw UserError.badInput("the key " + signer.fingerprint() + " is not on the roster in " + file
                     + ", so its signatures would not count; pass another with --key");
         }
-    }
-
-    private static boolean has(Person person, SshPublicKey key) {
-        return person.keys().stream().anyMatch(held -> held.key().equals(key));
     }
 }

@@ -5,6 +5,7 @@ import dev.holdpoint.cli.adopt.AdoptReport.Need;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.cli.adopt.AdoptReport.Readiness;
 import dev.holdpoint.cli.adopt.AdoptReport.Skipped;
+import dev.holdpoint.review.text.Sentences;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,13 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints the result of {@code adopt} for people. The stack files have every need in full. */
 public final class AdoptText {
-    private static final Pattern HIDDEN = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
     private static final int MAX_NAMES = 3;
     private static final int MAX_FOLDERS = 10;
 
@@ -87,7 +86,7 @@ public final class AdoptText {
     private void printTo(PrintWriter out) {
         lines.stream()
                 .dropWhile(String::isEmpty)
-                .forEach(line -> out.println(printable(line).stripTrailing()));
+                .forEach(line -> out.println(Sentences.visible(line).stripTrailing()));
         out.flush();
     }
 
@@ -187,12 +186,5 @@ public final class AdoptText {
     static String some(List<String> names, int most) {
         return String.join(", ", names.subList(0, Math.min(most, names.size())))
                 + (names.size() > most ? " and " + (names.size() - most) + " more" : "");
-    }
-
-    /** Escapes the characters by which a name could end a line or a comment, or control a terminal. */
-    public static String printable(String text) {
-        return HIDDEN.matcher(text)
-                .replaceAll(
-                        match -> "\\\\u{" + Integer.toHexString(match.group().codePointAt(0)) + "}");
     }
 }

@@ -1,15 +1,14 @@
 package dev.holdpoint.cli.agent;
 
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.host.FileAccess;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /** Collects edits to files, so that none is written unless all can be edited. A project's files have relative names, and the user's have absolute ones. */
@@ -105,26 +104,9 @@ final class ConfigFiles {
     void write(String name) {
         Path file = folder.resolve(name);
         try {
-            if (exists(name)) {
-                replace(file.toRealPath(), changed.get(name));
-            } else {
-                Files.createDirectories(file.toAbsolutePath().getParent());
-                Files.writeString(file, changed.get(name));
-            }
+            FileAccess.write(file, changed.get(name));
         } catch (IOException e) {
             throw UserError.badInput("cannot write " + file + "; check its folder and permissions, and run this again");
-        }
-    }
-
-    /** Writes a copy, which has the file's permissions, so that a full disk leaves the file whole. */
-    private static void replace(Path file, String text) throws IOException {
-        Path copy = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID());
-        try {
-            Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
-            Files.writeString(copy, text);
-            Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(copy);
         }
     }
 

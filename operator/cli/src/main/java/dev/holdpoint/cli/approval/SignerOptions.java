@@ -90,11 +90,9 @@ final class SignerOptions {
 
     private Optional<TagSigner> match(ChangeRemote origin, Roster roster, List<Candidate> keys) {
         List<TagSigner> found = keys.stream()
-                .flatMap(own -> roster.content().people().stream()
-                        .filter(one -> person == null || one.name().equals(person))
-                        .filter(one ->
-                                one.keys().stream().anyMatch(held -> held.key().equals(own.key())))
-                        .map(one -> new TagSigner(origin, one.name(), Optional.of(own.setting()), Optional.of(roster))))
+                .flatMap(own -> roster.nameOf(own.key()).stream()
+                        .filter(name -> person == null || name.equals(person))
+                        .map(name -> new TagSigner(origin, name, Optional.of(own.setting()), Optional.of(roster))))
                 .toList();
         List<String> people = found.stream().map(TagSigner::person).distinct().toList();
         if (people.size() > 1) {

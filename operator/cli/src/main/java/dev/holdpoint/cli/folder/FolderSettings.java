@@ -87,4 +87,13 @@ public record FolderSettings(List<Document> documents) {
                 .map(kind::cast)
                 .toList();
     }
+
+    /** The file that contains one of these settings. */
+    public Path fileOf(HasMetadata object) {
+        return documents.stream()
+                .filter(document -> document.id().equals(SettingsSet.key(object)))
+                .findFirst()
+                .orElseThrow()
+                .file();
+    }
 }

@@ -23,11 +23,6 @@ public record Home(Path root) {
         return root.resolve("charts/holdpoint");
     }
 
-    /** The RBAC of a dedicated installer. */
-    public Path installerManifest() {
-        return root.resolve("manifests/installer/rbac.yaml");
-    }
-
     /** Helm of the release archive. A clone has none. */
     public Optional<Path> helm() {
         return Optional.of(root.resolve("libexec/helm")).filter(Files::isExecutable);

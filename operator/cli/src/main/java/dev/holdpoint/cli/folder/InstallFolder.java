@@ -59,12 +59,17 @@ public record InstallFolder(Path root) {
         return settings().resolve("guards");
     }
 
-    /** The folder of this installation: the current one, or one that the user has installed from. */
-    public static Optional<InstallFolder> find(Sha256 pin, Map<String, String> environment) {
+    /** The current folder if it is one, and those that the user has installed from. */
+    public static Stream<InstallFolder> known(Map<String, String> environment) {
         return Stream.concat(Stream.of(Path.of(".")), new KnownFolders(environment).all().stream())
                 .map(InstallFolder::new)
-                .filter(it -> Files.exists(it.values())
-                        && SettingsReader.text(it.values()).contains(pin.hex()))
+                .filter(it -> Files.exists(it.values()));
+    }
+
+    /** The known folder of this installation. */
+    public static Optional<InstallFolder> find(Sha256 pin, Map<String, String> environment) {
+        return known(environment)
+                .filter(it -> SettingsReader.text(it.values()).contains(pin.hex()))
                 .findFirst();
     }
 }

@@ -19,14 +19,13 @@ import dev.holdpoint.review.derive.PlanDerivation;
 import dev.holdpoint.review.engine.EngineFormats;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.AddressPatterns;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Comparator;
 import java.util.List;
 
 /** A guard as it is now, with the settings that decide what its lift needs. */
 record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
     static AppliedGuard read(SettingsRoute route, String name) {
-        return of(route, named(route, DeletionGuard.class, name));
+        return of(route, route.named(DeletionGuard.class, name));
     }
 
     /** The stack's first guard. If it has none, version 0 of a new one for these addresses. */
@@ -60,17 +59,7 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
         return new AppliedGuard(
                 route,
                 guard,
-                named(route, InfrastructureStack.class, guard.getSpec().stack).getSpec());
-    }
-
-    private static <T extends HasMetadata> T named(SettingsRoute route, Class<T> kind, String name) {
-        return route.current()
-                .find(kind, name)
-                .orElseThrow(() -> UserError.badInputLine(
-                        "the cluster has no " + HasMetadata.getKind(kind) + " " + name + "; it has "
-                                + route.current().all(kind).stream()
-                                        .map(it -> it.getMetadata().getName())
-                                        .toList()));
+                route.named(InfrastructureStack.class, guard.getSpec().stack).getSpec());
     }
 
     /** The catalog's facts about a resource; an error unless the guard covers it. */
@@ -95,7 +84,7 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
 
     private List<PolicySpec> policies() {
         return stack.policies.stream()
-                .map(name -> named(route, ChangePolicy.class, name).getSpec())
+                .map(name -> route.named(ChangePolicy.class, name).getSpec())
                 .toList();
     }
 

@@ -7,7 +7,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.core.verdict.input.TestedBackup;
+import dev.holdpoint.settings.LiftHistory;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
@@ -38,7 +38,7 @@ record LiftSigner(UserTerminal terminal, LiftOptions options, Optional<Path> key
                 file.editor().roster(),
                 applied.guard().getSpec().stack,
                 terminal.user().clock().instant(),
-                Collections.min(lifts.stream().map(LiftSigner::end).toList())));
+                Collections.min(lifts.stream().map(LiftHistory::end).toList())));
         return file.editor();
     }
 
@@ -95,13 +95,5 @@ record LiftSigner(UserTerminal terminal, LiftOptions options, Optional<Path> key
             terminal.say("Backup: " + lift.backup.copy + ", taken " + lift.backup.taken + ", restored "
                     + lift.backup.restored);
         }
-    }
-
-    private static Instant end(GuardLift lift) {
-        Instant until = Instant.parse(lift.until);
-        return lift.backup == null
-                ? until
-                : Collections.min(
-                        List.of(until, Instant.parse(lift.backup.taken).plus(TestedBackup.FRESH)));
     }
 }

@@ -4,7 +4,6 @@ import dev.holdpoint.cli.adopt.AdoptionException;
 import dev.holdpoint.cli.adopt.YamlValue;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.cli.hook.HookDenial.Kind;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.settings.TextEncoding;
@@ -62,10 +61,8 @@ final class HookExceptions {
     /** @throws Invalid with the line and the remedy */
     static HookExceptions parse(byte[] file) {
         try {
-            YamlValue all = switch (TextEncoding.decode(file)) {
-                case Parsed.Ok<String>(var text) -> YamlValue.parse(FILE, text);
-                case Parsed.Bad<String>(var reason) -> throw new Invalid(FILE + ": " + reason);
-            };
+            YamlValue all =
+                    YamlValue.parse(FILE, TextEncoding.decode(file).orThrow(why -> new Invalid(FILE + ": " + why)));
             for (String key : all.entries().keySet()) {
                 if (!key.equals(CONTEXTS) && !key.equals(COMMANDS)) {
                     throw new Invalid(FILE + ":" + all.lineOf(key) + ": unknown key " + key + "; write " + CONTEXTS

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.AclEntry;
 import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.UUID;
 
 /** File permissions: modes on Linux and macOS, and access control lists on Windows. */
 public final class FileAccess {
@@ -35,10 +37,24 @@ public final class FileAccess {
         return file;
     }
 
-    /** Gives a file the mode of the one that it will replace. On Windows both inherit from their folder. */
-    public static void copyMode(Path from, Path to) throws IOException {
-        if (hasModes(from)) {
-            Files.setPosixFilePermissions(to, Files.getPosixFilePermissions(from));
+    /** Creates a file, or replaces it by a copy with its permissions, so that a full disk leaves it whole. */
+    public static void write(Path file, String text) throws IOException {
+        if (!Files.exists(file)) {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            Files.writeString(file, text);
+            return;
+        }
+        Path real = file.toRealPath();
+        Path copy = real.resolveSibling("." + UUID.randomUUID());
+        try {
+            Files.copy(real, copy, StandardCopyOption.COPY_ATTRIBUTES);
+            Files.move(
+                    Files.writeString(copy, text),
+                    real,
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(copy);
         }
     }
 

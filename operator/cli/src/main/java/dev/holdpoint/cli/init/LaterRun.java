@@ -169,12 +169,7 @@ final class LaterRun {
     private Optional<UserKey> signingKey() {
         Path given = context.options().key;
         Optional<UserKey> found = (given == null ? UserKey.usual(context.environment()) : List.of(Team.read(given)))
-                .stream()
-                        .filter(own -> roster.content().settingsSigners().stream()
-                                .flatMap(name -> roster.person(name).stream())
-                                .flatMap(person -> person.keys().stream())
-                                .anyMatch(held -> held.key().equals(own.key())))
-                        .findFirst();
+                .stream().filter(own -> roster.signsSettings(own.key())).findFirst();
         if (given != null && found.isEmpty()) {
             throw UserError.badInputLine(given + " is not the key of a settings signer in " + folder.roster());
         }

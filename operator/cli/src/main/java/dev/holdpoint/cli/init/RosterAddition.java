@@ -10,7 +10,6 @@ import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.forge.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -66,11 +65,7 @@ final class RosterAddition {
                         repository.forge.type,
                         Optional.ofNullable(repository.caBundle))
                 .directory(token);
-        Optional<String> caller = editor.roster().content().people().stream()
-                .filter(person ->
-                        person.keys().stream().anyMatch(held -> held.key().equals(key.key())))
-                .map(Person::name)
-                .findFirst();
+        Optional<String> caller = editor.roster().nameOf(key.key());
         this.repository = repository;
         added = Contributors.find(context, forge, roster.getSpec(), caller, List.of());
         ApproverRoster next = (ApproverRoster) editor.object();

@@ -8,7 +8,6 @@ import dev.holdpoint.cli.EgressRule;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.folder.Home;
 import dev.holdpoint.cli.settings.SettingsReader;
-import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.settings.YamlDocuments;
 import dev.holdpoint.settings.edit.SettingsYaml;
 import java.nio.file.Path;
@@ -87,18 +86,15 @@ final class StarterValues {
     }
 
     private static ObjectNode mapping(Path file) {
-        return switch (YamlDocuments.read(SettingsReader.text(file))) {
-            case Parsed.Bad<List<JsonNode>>(var reason) -> throw UserError.badInputLine(file + ", " + reason);
-            case Parsed.Ok<List<JsonNode>>(var documents) -> {
-                if (documents.isEmpty()) {
-                    yield NODES.objectNode();
-                }
-                if (documents.size() == 1 && documents.getFirst() instanceof ObjectNode values) {
-                    yield values;
-                }
-                throw UserError.badInputLine(file + " must be one YAML mapping of chart values");
-            }
-        };
+        List<JsonNode> documents =
+                YamlDocuments.read(SettingsReader.text(file)).orThrow(why -> UserError.badInputLine(file + ", " + why));
+        if (documents.isEmpty()) {
+            return NODES.objectNode();
+        }
+        if (documents.size() == 1 && documents.getFirst() instanceof ObjectNode values) {
+            return values;
+        }
+        throw UserError.badInputLine(file + " must be one YAML mapping of chart values");
     }
 
     /** The part of Helm's syntax that is commonly used: dotted keys, an escaped dot, and a list in braces. */

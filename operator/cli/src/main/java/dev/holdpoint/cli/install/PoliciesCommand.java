@@ -11,11 +11,10 @@ import dev.holdpoint.admission.policy.PolicyValues;
 import dev.holdpoint.admission.policy.Profile;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.InputFiles;
 import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.settings.YamlDocuments;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -92,17 +91,14 @@ public final class PoliciesCommand extends CliCommand {
     }
 
     private String filled() {
-        String text = "";
+        String text = InputFiles.text(values);
         try {
-            text = Files.readString(values);
             return PolicyText.yaml(
                     Mappers.YAML.readValue(text, Values.class).read().filled(), profile);
         } catch (IllegalArgumentException e) {
             throw wrong(e.getMessage());
         } catch (JsonProcessingException e) {
             throw wrong(YamlDocuments.whyNot(Values.class, text));
-        } catch (IOException e) {
-            throw wrong("cannot be read: " + e.getMessage());
         }
     }
 

@@ -7,14 +7,13 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.folder.FolderContents;
+import dev.holdpoint.cli.folder.FolderSettings;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.Takeovers;
 import dev.holdpoint.settings.audit.LedgerProof;
@@ -29,12 +28,12 @@ import java.util.TreeSet;
 /** Compares the folder's settings for one repository with that repository's ledger. */
 final class FolderAgainstLedger {
     private final CanonicalSettings texts = new CanonicalSettings();
-    private final FolderContents folder;
+    private final FolderSettings folder;
     private final ChangeRepository repository;
     private final History history;
     private final Roster recorded;
 
-    FolderAgainstLedger(FolderContents folder, ChangeRepository repository, LedgerProof.Result.Sound ledger) {
+    FolderAgainstLedger(FolderSettings folder, ChangeRepository repository, LedgerProof.Result.Sound ledger) {
         this.folder = folder;
         this.repository = repository;
         this.history = ledger.history();
@@ -145,14 +144,8 @@ final class FolderAgainstLedger {
     /** The settings that only the ledger has. A ledger records no deletions, so they may have been removed on purpose. */
     Set<String> absent() {
         Set<String> absent = new TreeSet<>();
-        history.proven().forEach(proven -> {
-            if (proven.fact() instanceof SettingsRecorded(var document)) {
-                absent.add(document.id().kind() + " " + document.id().name());
-            }
-        });
-        folder.all(HasMetadata.class)
-                .forEach(it ->
-                        absent.remove(it.getKind() + " " + it.getMetadata().getName()));
+        SettingsSet.of(history).all(HasMetadata.class).forEach(it -> absent.add(SettingsSet.key(it)));
+        folder.documents().forEach(it -> absent.remove(it.id()));
         return absent;
     }
 }

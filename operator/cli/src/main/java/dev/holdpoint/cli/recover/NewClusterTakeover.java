@@ -4,7 +4,9 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
-import dev.holdpoint.cli.folder.FolderContents;
+import dev.holdpoint.cli.folder.ChartValues;
+import dev.holdpoint.cli.folder.FolderSettings;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.cli.init.ReplacementSecrets;
 import dev.holdpoint.cli.settings.SettingsReader;
@@ -20,7 +22,7 @@ import java.util.List;
 record NewClusterTakeover(
         UserTerminal terminal, Path root, Path stateKey, Path secrets, ReplacementSecrets replacement) {
     void prepare(
-            FolderContents folder,
+            FolderSettings folder,
             RecoverySource source,
             TakeoverDraft.Decisions decisions,
             String key,
@@ -55,9 +57,10 @@ record NewClusterTakeover(
         terminal.say("  3. holdpoint recover " + dir + " --state-key " + ShellWord.of(stateKey));
     }
 
-    private NewClusterKeys keys(FolderContents folder, String key, List<TakeoverDraft> drafts) {
+    private NewClusterKeys keys(FolderSettings folder, String key, List<TakeoverDraft> drafts) {
+        ChartValues values = new InstallFolder(root).chartValues();
         PrivateFolder local = secrets == null
-                ? PrivateFolder.of(folder.rosterPin().hex(), terminal.user().environment())
+                ? PrivateFolder.of(values.rosterPin().hex(), terminal.user().environment())
                 : new PrivateFolder(secrets);
         if (!Files.exists(local.secrets())) {
             ChangeRepository first = folder.all(ChangeRepository.class).getFirst();
@@ -68,7 +71,7 @@ record NewClusterTakeover(
                         + " only. Add those of the other repositories (docs/install/forges.md).");
             }
         }
-        if (folder.usesKms()) {
+        if (values.usesKms()) {
             terminal.say("warning: encrypt the values in " + local.secrets()
                     + " with your KMS key before you install (docs/security/keys.md).");
         }

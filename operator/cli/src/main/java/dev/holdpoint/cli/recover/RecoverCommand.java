@@ -10,7 +10,8 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.folder.FolderContents;
+import dev.holdpoint.cli.folder.ChartValues;
+import dev.holdpoint.cli.folder.FolderSettings;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.init.ReplacementSecrets;
 import dev.holdpoint.cli.settings.SettingsReader;
@@ -146,15 +147,17 @@ public final class RecoverCommand extends CliCommand {
     @Override
     protected int run() {
         root = root == null ? onlyKnownFolder() : root;
-        FolderContents folder = new FolderContents(new InstallFolder(root));
+        InstallFolder files = new InstallFolder(root);
+        ChartValues values = files.chartValues();
+        FolderSettings folder = FolderSettings.read(files.settings());
         checkFlags(folder);
         String key = sameCluster ? "" : SettingsReader.text(stateKey).replace("\r\n", "\n");
         RecoverySource source = new RecoverySource(
-                folder.rosterPin(),
+                values.rosterPin(),
                 Optional.ofNullable(gitUrl),
                 SettingsReader.digest("--head", head),
                 stores,
-                sameCluster ? Cipher.NONE : cipher(key, folder));
+                sameCluster ? Cipher.NONE : cipher(key, values));
         if (sameCluster) {
             try (KubernetesClient client = cluster.client()) {
                 new SameClusterTakeover(client, new InstallFolder(root), terminal::say)
@@ -177,7 +180,7 @@ public final class RecoverCommand extends CliCommand {
         return known.getFirst();
     }
 
-    private void checkFlags(FolderContents folder) {
+    private void checkFlags(FolderSettings folder) {
         List<String> named = Stream.of(accept, skip, amend).flatMap(Set::stream).toList();
         require(sameCluster || stateKey != null, "name the saved states.key with --state-key, or pass --same-cluster");
         require(
@@ -194,18 +197,18 @@ public final class RecoverCommand extends CliCommand {
                 .forEach(name -> require(stack(folder, name).isPresent(), root + " has no stack " + name));
     }
 
-    private static Optional<InfrastructureStack> stack(FolderContents folder, String name) {
+    private static Optional<InfrastructureStack> stack(FolderSettings folder, String name) {
         return folder.all(InfrastructureStack.class).stream()
                 .filter(stack -> stack.getMetadata().getName().equals(name))
                 .findFirst();
     }
 
-    private Cipher cipher(String key, FolderContents folder) {
+    private Cipher cipher(String key, ChartValues values) {
         require(
-                !folder.statesKey().isEmpty(),
+                !values.statesKey().isEmpty(),
                 "values.yaml has no statesKey, and an installation without one writes no copies");
         try {
-            return HybridCipher.of(key, folder.statesKey());
+            return HybridCipher.of(key, values.statesKey());
         } catch (Stalled | IllegalArgumentException e) {
             throw UserError.badInput(
                     stateKey + " does not contain the private key for statesKey in values.yaml; pass the states.key"
@@ -213,7 +216,7 @@ public final class RecoverCommand extends CliCommand {
         }
     }
 
-    private void store(FolderContents folder, RecoverySource source) {
+    private void store(FolderSettings folder, RecoverySource source) {
         int refused = 0;
         try (KubernetesClient client = cluster.client()) {
             StateRecovery recovery = new StateRecovery(client, source, dryRun, terminal::say);
@@ -231,7 +234,7 @@ public final class RecoverCommand extends CliCommand {
                         : "Done. Commit the folder, and revoke the former cluster's forge tokens and cloud trust.");
     }
 
-    private ChangeRepository repositoryOf(String stack, FolderContents folder) {
+    private ChangeRepository repositoryOf(String stack, FolderSettings folder) {
         String name = stack(folder, stack).orElseThrow().getSpec().repository;
         return folder.all(ChangeRepository.class).stream()
                 .filter(it -> it.getMetadata().getName().equals(name))

@@ -1,18 +1,16 @@
 package dev.holdpoint.cli.recover;
 
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.LedgerHead;
 import dev.holdpoint.api.RecoverySpec;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.folder.InstallFolder;
+import dev.holdpoint.cli.route.ClusterSettings;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.SettingsTree;
@@ -51,14 +49,7 @@ final class SameClusterTakeover {
         this.client = client;
         this.folder = folder;
         this.say = say;
-        this.cluster = new SettingsSet(Stream.of(
-                        ApproverRoster.class,
-                        ChangeRepository.class,
-                        ChangePolicy.class,
-                        DeletionGuard.class,
-                        InfrastructureStack.class)
-                .<HasMetadata>flatMap(kind -> ClusterObjects.all(client, kind).stream())
-                .toList());
+        this.cluster = new SettingsSet(new ClusterSettings(client).all().values());
     }
 
     /** Writes the cluster's settings into the folder, and the next version of each stopped repository. */

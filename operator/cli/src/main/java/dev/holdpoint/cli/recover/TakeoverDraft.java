@@ -1,12 +1,14 @@
 package dev.holdpoint.cli.recover;
 
+import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.api.RecoverySpec;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.folder.FolderContents;
+import dev.holdpoint.cli.folder.FolderSettings;
 import dev.holdpoint.cli.settings.SettingsBuffer;
+import dev.holdpoint.cli.settings.SettingsTree;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.Takeovers;
@@ -33,6 +35,7 @@ final class TakeoverDraft {
 
     private final ChangeRepository repository;
     private final Path file;
+    private final ApproverRoster people;
     private final Decisions decisions;
     private final Consumer<String> say;
     private final List<RepositorySpec> versions;
@@ -44,13 +47,14 @@ final class TakeoverDraft {
 
     /** Reads the ledger and the copies, and prints one line for each stack. Writes nothing. */
     TakeoverDraft(
-            FolderContents folder,
+            FolderSettings folder,
             ChangeRepository repository,
             RecoverySource source,
             Decisions decisions,
             Consumer<String> say) {
         this.repository = repository;
         this.file = folder.fileOf(repository);
+        this.people = folder.all(ApproverRoster.class).getFirst();
         this.decisions = decisions;
         this.say = say;
         LedgerProof.Result.Sound ledger = source.ledger(repository);
@@ -189,9 +193,9 @@ final class TakeoverDraft {
         if (texts.document(repository).fingerprint().equals(before.fingerprint())) {
             say.accept(file + " is prepared already, and keeps its signatures.");
         } else {
-            SettingsBuffer buffer = SettingsBuffer.read(file);
-            buffer.draft(repository);
-            SettingsBuffer.save(List.of(buffer));
+            SettingsTree tree = new SettingsTree(file.getParent(), SettingsBuffer.readAll(file), people);
+            tree.put(texts.unsigned(repository, spec.version));
+            SettingsBuffer.save(tree.touched());
             say.accept("Wrote version " + spec.version + " of " + file + ".");
         }
     }

@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.route;
 
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsBuffer;
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Finds the file of a cluster's settings object in the user's folders. A command edits it there, so that the next {@code install} agrees
@@ -27,7 +25,12 @@ record DocumentSearch(
         Optional<Path> named, Map<String, String> environment, ApproverRoster roster, Map<Path, SettingsBuffer> read) {
     /** Searches the folders in order, and skips those of other installations. */
     public Optional<DocumentEditor> find(Class<? extends HasMetadata> kind, String name) {
-        for (Path folder : folders()) {
+        List<Path> folders = named.map(List::of)
+                .orElseGet(() -> InstallFolder.known(environment)
+                        .map(it -> it.settings().normalize())
+                        .filter(Files::isDirectory)
+                        .toList());
+        for (Path folder : folders) {
             Optional<DocumentEditor> found = Optional.empty();
             boolean otherRoster = false;
             for (Path file : SettingsFolder.files(folder)) {
@@ -47,17 +50,5 @@ record DocumentSearch(
             }
         }
         return Optional.empty();
-    }
-
-    private List<Path> folders() {
-        if (named.isPresent()) {
-            return List.of(named.get());
-        }
-        return Stream.concat(Stream.of(Path.of(".")), new KnownFolders(environment).all().stream())
-                .map(root -> new InstallFolder(root.normalize()))
-                .filter(it -> Files.exists(it.values()))
-                .map(InstallFolder::settings)
-                .filter(Files::isDirectory)
-                .toList();
     }
 }

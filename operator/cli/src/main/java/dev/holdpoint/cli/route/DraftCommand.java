@@ -3,7 +3,6 @@ package dev.holdpoint.cli.route;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.proposal.FieldDifference;
@@ -12,7 +11,6 @@ import dev.holdpoint.settings.proposal.SettingsSet;
 import dev.holdpoint.settings.proposal.SignerText;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -35,13 +33,7 @@ public abstract class DraftCommand extends CliCommand {
 
     /** An unsigned copy with the next version, for the command to edit. */
     protected static <T extends HasMetadata> T next(PullRequestRoute route, Class<T> kind, String name) {
-        T current = route.current()
-                .find(kind, name)
-                .orElseThrow(() -> UserError.badInputLine(
-                        "there is no " + HasMetadata.getKind(kind) + " " + name + "; this repository has "
-                                + route.current().all(kind).stream()
-                                        .map(it -> it.getMetadata().getName())
-                                        .collect(Collectors.joining(", "))));
+        T current = route.named(kind, name);
         return kind.cast(new CanonicalSettings().unsigned(current, SettingsSet.version(current) + 1));
     }
 

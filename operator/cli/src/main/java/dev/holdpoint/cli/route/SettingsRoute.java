@@ -2,6 +2,7 @@ package dev.holdpoint.cli.route;
 
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -11,6 +12,17 @@ import java.util.List;
 public interface SettingsRoute {
     /** The settings that edits start from. */
     SettingsSet current();
+
+    /** One of those, by a name that the user gave. */
+    default <T extends HasMetadata> T named(Class<T> kind, String name) {
+        List<String> names = current().all(kind).stream()
+                .map(it -> it.getMetadata().getName())
+                .toList();
+        return current()
+                .find(kind, name)
+                .orElseThrow(() -> UserError.badInputLine(
+                        "there is no " + HasMetadata.getKind(kind) + " " + name + "; the installation has " + names));
+    }
 
     /** Whether one of the {@link #current} settings is in force. */
     boolean isInForce(HasMetadata object);

@@ -110,11 +110,7 @@ public record EditSigners(SettingsDocument document, Roster roster, Basis basis)
 
     /** Whether a signature with this key counts. */
     public boolean accepts(SshPublicKey key) {
-        return roster.content().people().stream()
-                .filter(person -> basis == Basis.FIRST
-                        || roster.content().settingsSigners().contains(person.name()))
-                .flatMap(person -> person.keys().stream())
-                .anyMatch(held -> held.key().equals(key));
+        return basis == Basis.FIRST ? roster.nameOf(key).isPresent() : roster.signsSettings(key);
     }
 
     /** Which signatures this document lacks; empty if it has enough. */

@@ -5,13 +5,10 @@ import dev.holdpoint.cli.host.FileAccess;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.edit.SettingsRewrite;
-import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -71,13 +68,6 @@ public final class SettingsBuffer {
         setText(SettingsRewrite.of(text, next).orThrow(why -> UserError.badInput(file + ": " + why)));
     }
 
-    /** Gives the document of this kind and name the object's spec, and no signatures. */
-    public void draft(HasMetadata next) {
-        CanonicalSettings texts = new CanonicalSettings();
-        int index = objects.stream().map(SettingsSet::key).toList().indexOf(SettingsSet.key(next));
-        replace(Map.of(index, texts.document(texts.unsigned(next, SettingsSet.version(next)))));
-    }
-
     void append(String documents) {
         setText(text
                 + ((text.endsWith("\n") ? "" : "\n") + "---\n" + documents)
@@ -110,15 +100,7 @@ public final class SettingsBuffer {
 
     private void write() {
         try {
-            if (onDisk.isEmpty()) {
-                Files.createDirectories(file.toAbsolutePath().getParent());
-                Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
-                return;
-            }
-            Path target = file.toRealPath();
-            Path next = Files.writeString(Files.createTempFile(target.getParent(), ".holdpoint", ".yaml"), text);
-            FileAccess.copyMode(target, next);
-            Files.move(next, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            FileAccess.write(file, text);
         } catch (IOException e) {
             throw UserError.badInput("cannot write " + file
                     + ", which is as it was; check the free space, and that you can write to its folder");

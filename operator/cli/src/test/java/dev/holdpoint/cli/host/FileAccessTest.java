@@ -21,6 +21,7 @@ class FileAccessTest {
     @Test
     void only_the_owner_can_reach_a_private_file() throws IOException {
         Path key = FileAccess.createPrivate(folder.resolve("state/states.key"));
+        FileAccess.write(key, "replaced");
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(key)))
                 .isEqualTo("rw-------");
@@ -33,11 +34,10 @@ class FileAccessTest {
         try (FileSystem zip = FileSystems.newFileSystem(folder.resolve("disk.zip"), Map.of("create", "true"))) {
             assertThat(zip.supportedFileAttributeViews()).doesNotContain("posix");
             Path key = Files.writeString(FileAccess.createPrivate(zip.getPath("/state/states.key")), "key");
-            Path next = Files.createFile(zip.getPath("/state/next"));
 
-            FileAccess.copyMode(key, next);
+            FileAccess.write(key, "next");
 
-            assertThat(Files.readString(key)).isEqualTo("key");
+            assertThat(Files.readString(key)).isEqualTo("next");
             assertThat(FileAccess.isShared(key)).isFalse();
         }
     }

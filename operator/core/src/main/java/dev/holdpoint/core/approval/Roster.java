@@ -66,6 +66,16 @@ public final class Roster {
         return Optional.empty();
     }
 
+    /** The name of the person with this key. */
+    public Optional<String> nameOf(SshPublicKey key) {
+        return holderOf(key).map(holder -> holder.person().name());
+    }
+
+    /** Whether this is a key of a settings signer. */
+    public boolean signsSettings(SshPublicKey key) {
+        return nameOf(key).filter(content.settingsSigners()::contains).isPresent();
+    }
+
     /** Whose forge account this is; a valid roster gives an account to one person at most. */
     public Optional<Person> holderOf(ForgeAccount account) {
         return content.people().stream()
