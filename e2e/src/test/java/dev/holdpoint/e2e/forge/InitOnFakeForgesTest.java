@@ -103,7 +103,7 @@ class InitOnFakeForgesTest {
             JsonNode ben = InitWorkstation.spec(pc.folder.roster()).at("/people/1");
             assertThat(ben.path("keys").findValuesAsText("publicKey")).containsExactly(bens);
             assertThat(ben.path("emails").toString()).contains(github.id("ben") + "+ben@users.noreply.");
-            JsonNode bot = InitWorkstation.spec(pc.folder.roster()).at("/agents/1");
+            JsonNode bot = InitWorkstation.spec(pc.folder.roster()).at("/agents/2");
             assertThat(bot.path("account").asText()).isEqualTo("system:serviceaccount:holdpoint-agents:renovate-bot");
             assertThat(bot.path("emails").toString()).contains("+renovate[bot]@users.noreply.");
             assertThat(pc.stack("infra").path("requesters").toString()).contains("holdpoint-agents:*");
