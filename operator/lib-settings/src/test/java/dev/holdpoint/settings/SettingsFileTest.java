@@ -126,27 +126,27 @@ class SettingsFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-                    roundHours: 24        | roundHuors: 24        | line 11: spec.roundHuors: unknown field; did you mean roundHours, as in `roundHours: 1`?
-                    tier: High, approvals | teir: High, approvals | spec.tiers[0].teir: unknown field
-                    tier: High            | tier: Higher          | expected one of Critical, High, Low, None, Normal
-                    approvals: 2          | approvals: "2"        | spec.tiers[0].approvals
-                    approvals: 2          | approvals: 2.5        | spec.tiers[0].approvals
-                    stack: shop-prod      | stack: 7              | line 17: spec.stack
-                    stack: shop-prod      | stack: true           | line 17: spec.stack: expected a text in quotes, found a boolean
-                    kind: ChangePolicy    | kind: ConfigMap       | 'ConfigMap' is no kind of settings
-                    v1alpha1              | v1                    | line 2: expected `apiVersion: holdpoint.dev/v1alpha1`
-                    metadata: {name: db}  | metadata: {}          | line 15: metadata.name is missing
-                    metadata: {name: db}  | metdata: {name: db}   | line 15: unknown field metdata
-                    metadata: {name: db}  | metadata: {name: &n db, namespace: *n} | aliases are not used in settings
-                    stack: shop-prod      | stack: *a             | file.yaml
-                    version: 1            | stack: other          | line 18: a field is given twice; keep one (at stack)
+            roundHours: 24        | roundHuors: 24        | line 11: spec.roundHuors: unknown field; did you mean roundHours, as in `roundHours: 1`?
+            tier: High, approvals | teir: High, approvals | spec.tiers[0].teir: unknown field
+            tier: High            | tier: Higher          | expected one of Critical, High, Low, None, Normal
+            approvals: 2          | approvals: "2"        | spec.tiers[0].approvals
+            approvals: 2          | approvals: 2.5        | spec.tiers[0].approvals
+            stack: shop-prod      | stack: 7              | line 17: spec.stack
+            stack: shop-prod      | stack: true           | line 17: spec.stack: expected a text in quotes, found a boolean
+            kind: ChangePolicy    | kind: ConfigMap       | 'ConfigMap' is no kind of settings
+            v1alpha1              | v1                    | line 2: expected `apiVersion: holdpoint.dev/v1alpha1`
+            metadata: {name: db}  | metadata: {}          | line 15: metadata.name is missing
+            metadata: {name: db}  | metdata: {name: db}   | line 15: unknown field metdata
+            metadata: {name: db}  | metadata: {name: &n db, namespace: *n} | aliases are not used in settings
+            stack: shop-prod      | stack: *a             | file.yaml
+            version: 1            | stack: other          | line 18: a field is given twice; keep one (at stack)
             roundHours: 24        | colour: red           | spec.colour: unknown field; known are
             roundHours: 24        | roundHours: 24.0      | line 11: spec.roundHours: expected a whole number
             roundHours: 24        | roundHours: 9999999999 | line 11: spec.roundHours: expected a whole number
             {name: db}            | {name: db, labels: {a: 1}} | line 15: metadata.labels.a: expected a text in quotes
             {name: db}            | {name: db, finalizers: 1} | line 15: metadata.finalizers: this field cannot have that value
             - aws_db_instance.orders | - orders           | line 20: spec.addresses: 'orders' is not a resource address
-                    """)
+            """)
     void what_the_api_server_would_refuse_is_refused_with_file_and_field(String from, String to, String message) {
         assertThat(TWO).contains(from);
         assertThatThrownBy(() -> SettingsFile.read("file.yaml", TWO.replace(from, to)))

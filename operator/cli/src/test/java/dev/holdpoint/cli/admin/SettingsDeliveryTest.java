@@ -297,4 +297,17 @@ class SettingsDeliveryTest {
         assertThat(approved.output()).contains("a person must merge it").doesNotContain("Waiting");
         assertThat(approved.exit()).isEqualTo(Exit.HUMANS);
     }
+
+    @Test
+    void a_pull_updates_old_files_with_their_comments_and_adds_missing_ones() throws IOException {
+        git.merge(shop.policy(2), "ada", "ben");
+        git.deliver();
+        Path settings = world.clone.resolve(SettingsInGit.FOLDER);
+        Path policy =
+                Files.writeString(settings.resolve("default.yaml"), "# ours\n" + SettingsInGit.yaml(shop.policy(1)));
+        Cli pulled = Cli.run(new SettingsPullCommand(), "--repo=" + world.clone);
+        assertThat(pulled.output()).contains("Wrote ChangePolicy default version 2");
+        assertThat(policy).content().contains("# ours", "version: 2", "BEGIN SSH SIGNATURE");
+        assertThat(settings.resolve("stacks/" + Shop.STACK + ".yaml")).exists();
+    }
 }

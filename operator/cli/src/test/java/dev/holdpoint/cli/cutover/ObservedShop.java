@@ -79,13 +79,7 @@ final class ObservedShop implements AutoCloseable {
         folder = new InstallFolder(ada.home().resolve("holdpoint"));
         Files.createDirectories(folder.stacks());
         Files.writeString(folder.values(), "");
-        Files.writeString(
-                folder.roster(),
-                SettingsYaml.document(
-                        List.of(),
-                        "ApproverRoster",
-                        "people",
-                        world.shop.roster(1).getSpec()));
+        Files.writeString(folder.roster(), SettingsInGit.yaml(world.shop.roster(1)));
         Files.writeString(
                 file(),
                 SettingsYaml.document(List.of("Our shop."), "InfrastructureStack", Shop.STACK, stack().getSpec()));

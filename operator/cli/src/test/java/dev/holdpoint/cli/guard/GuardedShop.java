@@ -24,13 +24,7 @@ public record GuardedShop(ShopWorld world, TestUser user) {
         world.install(guard);
         Files.createDirectories(folder().guards());
         Files.writeString(folder().values(), "");
-        Files.writeString(
-                folder().roster(),
-                SettingsYaml.document(
-                        List.of(),
-                        "ApproverRoster",
-                        "people",
-                        world.shop.roster(1).getSpec()));
+        Files.writeString(folder().roster(), SettingsInGit.yaml(world.shop.roster(1)));
         Files.writeString(
                 file(),
                 SettingsYaml.document(
