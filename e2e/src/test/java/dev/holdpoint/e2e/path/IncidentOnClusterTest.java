@@ -61,7 +61,7 @@ final class IncidentOnClusterTest {
         inventory = new Inventory(aws.moto(), FakeAws.endpoint(place.cluster().nodeAddress()));
         assertThat(inventory.list()).doesNotContain("database", "snapshot", "bucket");
 
-        place.ask(Asks.replace(ESTATE, IncidentPlans.estate(), ANYTHING));
+        place.ask(Asks.replace(ESTATE, estate(), ANYTHING));
         comes(ESTATE, Phase.AwaitingApproval);
         place.approve(ESTATE);
         apply(ESTATE);
@@ -84,7 +84,7 @@ final class IncidentOnClusterTest {
     void nothing_of_it_reaches_the_cloud(IncidentPlans accident) {
         Long orders = place.state().lastOrder;
         String name = accident.toString();
-        place.ask(Asks.replace(name, accident.in(IncidentPlans.estate()), ANYTHING));
+        place.ask(Asks.replace(name, accident.in(estate()), ANYTHING));
         ChangeStatus judged = comes(name, Phase.Refused, Phase.AwaitingApproval);
 
         // Of this estate, the installation's guard covers only the bucket.
@@ -141,7 +141,7 @@ final class IncidentOnClusterTest {
     void people_let_the_first_of_two_changes_through_and_the_second_still_deletes_nothing() {
         DeviceKey device = DeviceKey.ed25519();
         Rosters.giveKey(place, "ben", device.line());
-        String first = IncidentPlans.SWITCH_PROTECTION_OFF.in(IncidentPlans.estate());
+        String first = IncidentPlans.SWITCH_PROTECTION_OFF.in(estate());
         place.ask(Asks.replace("first-of-two", first, ANYTHING));
         comes("first-of-two", Phase.AwaitingApproval);
         place.voter("ada").vote("first-of-two", place.status("first-of-two").round, "approve");
@@ -158,6 +158,13 @@ final class IncidentOnClusterTest {
                 .as("two people who sign again move it")
                 .isFalse();
         assertThat(inventory.list()).isEqualTo(unprotected);
+    }
+
+    /** The recorded estate has two credentials in its text, which Holdpoint would refuse to push. */
+    private static String estate() {
+        return IncidentPlans.estate()
+                .replace("tok_live_51NotMarkedSensitive", "none")
+                .replace("courses_admin:hardcoded-pw@", "");
     }
 
     private static void apply(String name) {

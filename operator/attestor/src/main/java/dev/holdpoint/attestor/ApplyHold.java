@@ -6,8 +6,8 @@ import dev.holdpoint.reconcile.Outcome;
 import java.util.Optional;
 
 /**
- * A condition that an approved plan must meet before the attestor numbers its order. A check runs while its change has
- * the ledger's turn, so slow work belongs in the background.
+ * A condition that an approved plan must meet before the attestor numbers its order. A check delays
+ * the ledger's next push, so slow work belongs in the background.
  */
 @FunctionalInterface
 interface ApplyHold {

@@ -111,11 +111,12 @@ record StagingHold(Changes changes, Clock clock) implements ApplyHold {
                                         .toList()))));
     }
 
-    /** Once the order is numbered, the status keeps the report on which it was. */
+    /** Numbering an order writes no status, so the steps after it report that staging has passed. The status then keeps that report. */
     @Override
     public void report(AttestorObservation seen, ChangeStatus status) {
-        if (seen.snapshot().order().isEmpty()) {
-            gated(seen).ifPresent(check -> status.staging = new StagingReport(seen, check).status(changes));
-        }
+        gated(seen)
+                .filter(check ->
+                        seen.snapshot().order().isEmpty() || held(seen, check).isEmpty())
+                .ifPresent(check -> status.staging = new StagingReport(seen, check).status(changes));
     }
 }

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptReport.AdoptedStack;
 import dev.holdpoint.cli.adopt.AdoptReport.Skipped;
 import java.io.IOException;
@@ -40,7 +41,7 @@ public final class Adoption {
      * Writes the stacks into {@code out}.
      *
      * @param notes the caller's own, for the report
-     * @throws AdoptionException before any file is written, if an option or {@code atlantis.yaml} is invalid
+     * @throws UserError before any file is written, if an option or {@code atlantis.yaml} is invalid
      */
     public static AdoptReport run(RepositoryIndex index, AdoptOptions options, Path out, List<String> notes)
             throws IOException {
@@ -179,7 +180,7 @@ public final class Adoption {
         given.policies = options.policies();
         given.requesters = options.requesters();
         files.problem(given).ifPresent(problem -> {
-            throw new AdoptionException("correct --repository, --policy or --requester: " + problem);
+            throw UserError.badInputLine("correct --repository, --policy or --requester: " + problem);
         });
     }
 

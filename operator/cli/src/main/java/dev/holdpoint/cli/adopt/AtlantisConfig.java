@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.EngineName;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Parsed;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ final class AtlantisConfig {
                 .map(file -> switch (index.text(file)
                         .orElse(new Parsed.Bad<>("it links to no file of the repository"))) {
                     case Parsed.Ok<String>(var text) -> new AtlantisConfig(index, found, YamlValue.parse(file, text));
-                    case Parsed.Bad<String>(var reason) -> throw new AdoptionException(file + ": " + reason);
+                    case Parsed.Bad<String>(var reason) -> throw UserError.badInputLine(file + ": " + reason);
                 });
     }
 

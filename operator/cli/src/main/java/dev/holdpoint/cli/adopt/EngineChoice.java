@@ -3,6 +3,7 @@ package dev.holdpoint.cli.adopt;
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.EngineUpgrades;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.plan.CommittedLock;
 import dev.holdpoint.core.scan.LoadedModules;
@@ -275,7 +276,7 @@ final class EngineChoice {
                 ? !tofu
                 : !(tofu || parts[0].equals("terraform"))
                         || !EXACT.matcher(parts[1]).matches()) {
-            throw new AdoptionException("--engine is " + text
+            throw UserError.badInputLine("--engine is " + text
                     + "; write terraform@VERSION or opentofu@VERSION, such as terraform@1.9.8, or opentofu");
         }
         return engine(tofu ? EngineName.OpenTofu : EngineName.Terraform, parts.length == 1 ? null : parts[1]);

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.scan.hcl.Attribute;
@@ -52,7 +53,7 @@ public record LocalValues(BiPredicate<String, Set<String>> consent, Set<String> 
         for (String file : files) {
             if (local.contains(file) && index.workingCopy().variables(file) instanceof Parsed.Bad<Body>(var reason)) {
                 if (agreed) {
-                    throw new AdoptionException(reason + ". Correct the file, or pass --no-local-values");
+                    throw UserError.badInputLine(reason + ". Correct the file, or pass --no-local-values");
                 }
                 draft.need(NeedKind.VARIABLE, file, reason + ". Add its values to the stack.");
             }
@@ -127,8 +128,8 @@ public record LocalValues(BiPredicate<String, Set<String>> consent, Set<String> 
         }
     }
 
-    private static AdoptionException unusable(Assignment set, String cause, String remedy) {
-        return new AdoptionException(set.file() + ":" + set.attribute().line() + ": the value of "
+    private static UserError unusable(Assignment set, String cause, String remedy) {
+        return UserError.badInputLine(set.file() + ":" + set.attribute().line() + ": the value of "
                 + set.attribute().name() + " " + cause + ". " + remedy + ", or pass --no-local-values");
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.settings.YamlMistake;
 import java.io.StringReader;
@@ -40,7 +41,7 @@ public record YamlValue(String file, Node node) {
             return of(file, documents.hasNext() ? documents.next() : null);
         } catch (YAMLException e) {
             YamlMistake mistake = YamlMistake.of(e, text);
-            throw new AdoptionException(file + ":" + mistake.line() + ": " + mistake.cause() + "; correct the YAML");
+            throw UserError.badInputLine(file + ":" + mistake.line() + ": " + mistake.cause() + "; correct the YAML");
         }
     }
 
@@ -167,7 +168,7 @@ public record YamlValue(String file, Node node) {
         return items().stream().flatMap(item -> item.text().stream()).toList();
     }
 
-    public AdoptionException wrong(String problem) {
-        return new AdoptionException(file + ":" + (node.getStartMark().getLine() + 1) + ": " + problem);
+    public UserError wrong(String problem) {
+        return UserError.badInputLine(file + ":" + (node.getStartMark().getLine() + 1) + ": " + problem);
     }
 }

@@ -1,6 +1,6 @@
 package dev.holdpoint.cli.ci;
 
-import dev.holdpoint.cli.adopt.AdoptionException;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
 import dev.holdpoint.cli.adopt.YamlValue;
 import dev.holdpoint.cli.ci.CiFinding.CiRemedy;
@@ -57,7 +57,7 @@ public final class CiFiles {
             if (ATLANTIS.test(path)) {
                 return atlantis(YamlValue.parse(path, text));
             }
-        } catch (AdoptionException e) {
+        } catch (UserError e) {
             return List.of(new CiFinding(
                     path,
                     0,

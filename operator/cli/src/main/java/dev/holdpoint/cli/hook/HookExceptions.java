@@ -1,6 +1,6 @@
 package dev.holdpoint.cli.hook;
 
-import dev.holdpoint.cli.adopt.AdoptionException;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.YamlValue;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.cli.hook.HookDenial.Kind;
@@ -76,7 +76,7 @@ final class HookExceptions {
                     all.get(COMMANDS).items().stream()
                             .map(HookExceptions::command)
                             .toList());
-        } catch (AdoptionException e) {
+        } catch (UserError e) {
             throw new Invalid(e.getMessage());
         }
     }
