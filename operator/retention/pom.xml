@@ -17,6 +17,11 @@
     </dependency>
     <dependency>
       <groupId>dev.holdpoint</groupId>
+      <artifactId>holdpoint-core</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdpoint</groupId>
       <artifactId>holdpoint-lib-ports</artifactId>
       <version>${project.version}</version>
     </dependency>

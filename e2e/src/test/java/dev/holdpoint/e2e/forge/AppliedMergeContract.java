@@ -10,11 +10,11 @@ import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
 import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.e2e.forge.HostedRepository.Protection;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.branch.InputHistory;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -156,7 +156,7 @@ abstract class AppliedMergeContract extends OnTriggeredStack {
         });
         hosted.protect(new Protection(List.of(), 1, false, false, false));
         long number = open("dora");
-        String branch = ExtraPullRequest.branchOf(nextChange());
+        String branch = RefNames.extraBranch(ChangeIds.of(nextChange()));
         publish();
         approveAs("carl");
         runApplyPod(APPLIED);
@@ -185,7 +185,7 @@ abstract class AppliedMergeContract extends OnTriggeredStack {
                                 context.repository(), context.settings().stack().getSpec(), context.baseHead())
                         .since(
                                 new AppliedCommit(
-                                        base, Optional.empty(), context.refs().at(Repository.APPLIED)),
+                                        base, Optional.empty(), context.refs().at(RefNames.APPLIED)),
                                 context.history())
                         .commits())
                 .as("another stack that uses the file finds the change, and so all its authors")

@@ -13,9 +13,9 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.core.approval.PlanAllowance;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.reconcile.BaseBranchShop;
-import dev.holdpoint.reconcile.commits.ChangeMessage;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -100,7 +100,7 @@ final class GiteaPermissionTest extends OnTriggeredStack {
         long number = openWithNewProvider(2);
         String first = shop.status().permission.commit;
         BaseBranchShop people = new BaseBranchShop(shop.world, shop.roles);
-        String name = ChangeMessage.place(shop.roles.change());
+        String name = ChangeIds.of(shop.roles.change()).toString();
         if (byComment) {
             assertThat(reply("carl", number, "/holdpoint allow " + first)).contains("will be planned");
         } else {

@@ -7,8 +7,8 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.review.derive.RoundDerivation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -135,7 +135,8 @@ class GiteaSeveralStacksTest extends SeveralStacksContract {
                         ApprovalStatement.parse((git(
                                                         "show",
                                                         change.getStatus().plan.head + ":"
-                                                                + RoundDerivation.folder(change) + "APPROVE.txt")
+                                                                + ChangeIds.of(change)
+                                                                        .folder() + "APPROVE.txt")
                                                 + "\n")
                                         .getBytes(StandardCharsets.US_ASCII))
                                 .orThrow(),

@@ -10,7 +10,7 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.e2e.runner.EnginePods;
 import dev.holdpoint.e2e.runner.RealTerragrunt;
-import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.ports.ChangeIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,7 +115,7 @@ final class GiteaTerragruntTest extends OnSeveralStacks {
     /** Tier high needs one approval by signed tag. */
     private void sign(String person, InfrastructureChange change) throws IOException {
         String preview = change.getStatus().plan.head;
-        String statement = git("show", preview + ":" + RoundDerivation.folder(change) + "APPROVE.txt") + "\n";
+        String statement = git("show", preview + ":" + ChangeIds.of(change).folder() + "APPROVE.txt") + "\n";
         String tag = String.join(
                 "/",
                 "holdpoint",

@@ -7,7 +7,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.apply.ApplyOutcome;
-import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.Forge.CommitStatus.State;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.GitShop;
@@ -54,11 +54,11 @@ abstract class IntakeContract extends OnTriggeredStack {
     void a_pull_request_waits_while_the_ledger_lacks_an_entry_that_only_another_stack_has_seen() throws IOException {
         install();
         GitShop git = shop.world.git;
-        String backup = git.atServer("rev-parse", LedgerFolder.BRANCH);
+        String backup = git.atServer("rev-parse", RefNames.LEDGER);
         shop.world.neighbour("warehouse");
         shop.world.hasSeen("warehouse", git.append(ShopWorld.withdrawn("lost")));
-        String complete = git.atServer("rev-parse", LedgerFolder.BRANCH);
-        git.atServer("update-ref", LedgerFolder.BRANCH, backup);
+        String complete = git.atServer("rev-parse", RefNames.LEDGER);
+        git.atServer("update-ref", RefNames.LEDGER, backup);
 
         long number = open("dora");
         for (int poll = 0; poll < 3; poll++) {
@@ -66,7 +66,7 @@ abstract class IntakeContract extends OnTriggeredStack {
         }
         assertThat(changes()).isEmpty();
 
-        git.atServer("update-ref", LedgerFolder.BRANCH, complete);
+        git.atServer("update-ref", RefNames.LEDGER, complete);
         // The clock of these roles stands still, so their backoff would never end.
         shop.restartRoles();
         assertThat(nextChange().getSpec().source.pullRequest.number).isEqualTo(number);

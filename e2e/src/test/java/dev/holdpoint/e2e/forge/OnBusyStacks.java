@@ -12,7 +12,8 @@ import dev.holdpoint.api.KeptTier;
 import dev.holdpoint.api.MemberStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.DataConfirmation;
-import dev.holdpoint.review.derive.RoundDerivation;
+import dev.holdpoint.core.change.RefNames;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -200,11 +201,11 @@ abstract class OnBusyStacks extends OnSeveralStacks {
     /** Signs each of the proposal's plans with plain Git. */
     void sign(String person, DayProposal proposal, String decision) throws IOException {
         for (InfrastructureChange change : parts(proposal)) {
-            String branch = RoundDerivation.branch(change);
+            String branch = RefNames.branch(ChangeIds.of(change));
             String prefix = branch + "/r" + change.getStatus().round + "/" + person + "/";
             String tag = prefix + (copy.git("tag", "-l", prefix + "*").lines().count() + 1);
             copy.git("fetch", "-q", "--no-tags", "origin", branch);
-            String statement = git("show", branch + ":" + RoundDerivation.folder(change) + "APPROVE.txt") + "\n";
+            String statement = git("show", branch + ":" + ChangeIds.of(change).folder() + "APPROVE.txt") + "\n";
             pushTag(person, tag, DataConfirmation.fill(statement, decision, List.of()));
         }
     }

@@ -11,11 +11,11 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.KeptTier;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ledger.VerifyCommand;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.runs.Assignments;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.Processes;
@@ -209,7 +209,8 @@ final class KeptApprovalsRunTest {
     }
 
     private JsonNode shownChanges() throws IOException {
-        String file = shop.status().plan.head + ":" + RoundDerivation.folder(shop.roles.change()) + "plan.json";
+        String file = shop.status().plan.head + ":"
+                + ChangeIds.of(shop.roles.change()).folder() + "plan.json";
         return new ObjectMapper()
                 .readTree(shop.world.git.atServer("show", file))
                 .get("changes");

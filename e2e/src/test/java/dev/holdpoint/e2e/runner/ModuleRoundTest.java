@@ -8,6 +8,7 @@ import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
@@ -29,7 +30,6 @@ import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.edits.IntakeEdits;
-import dev.holdpoint.reconcile.modules.ModuleStore;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.Processes;
@@ -190,11 +190,11 @@ final class ModuleRoundTest {
 
     /** Replaces the stored modules by what this shell command makes of them. */
     private void editStore(String command) {
-        people.git("ada", "fetch", "-q", "origin", ModuleStore.REF);
+        people.git("ada", "fetch", "-q", "origin", RefNames.MODULE_DOWNLOADS);
         people.git("ada", "checkout", "-q", "FETCH_HEAD");
         Processes.must(shop.world.clone, "sh", "-c", command);
         shop.world.commit("ada", "Edit");
-        people.git("ada", "push", "-q", "origin", "HEAD:" + ModuleStore.REF);
+        people.git("ada", "push", "-q", "origin", "HEAD:" + RefNames.MODULE_DOWNLOADS);
         people.git("ada", "checkout", "-q", "-");
     }
 
@@ -258,7 +258,7 @@ final class ModuleRoundTest {
         editStore("for f in */main.tf; do echo '" + READ + "' >>$f; done");
         ask("other.tf", "locals {}\n");
         assertHeld("no copy of the module");
-        shop.world.git.atServer("update-ref", "-d", ModuleStore.REF);
+        shop.world.git.atServer("update-ref", "-d", RefNames.MODULE_DOWNLOADS);
         ask("main.tf", net("v4"));
         assertHeld("no copy of the module");
     }

@@ -17,6 +17,8 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.attestor.RecoveryPointLookups;
+import dev.holdpoint.core.change.RefNames;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunApi.Delivery;
 import dev.holdpoint.ports.RunKind;
@@ -24,7 +26,6 @@ import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.MemoryGate;
@@ -149,8 +150,8 @@ final class RealEngineShop implements AutoCloseable {
     /** Ada allows the commit that waits for permission. Returns the name of her tag. */
     String allow(BaseBranchShop people) {
         String commit = status().permission.commit;
-        String tag = RoundDerivation.branch(roles.change()) + "/allow/" + commit.substring(0, 12) + "/ada";
-        people.git("ada", "fetch", "-q", "origin", "refs/" + RoundDerivation.branch(roles.change()));
+        String tag = RefNames.branch(ChangeIds.of(roles.change())) + "/allow/" + commit.substring(0, 12) + "/ada";
+        people.git("ada", "fetch", "-q", "origin", "refs/" + RefNames.branch(ChangeIds.of(roles.change())));
         people.git(
                 "ada",
                 "-c",
@@ -210,7 +211,7 @@ final class RealEngineShop implements AutoCloseable {
 
     String review() {
         return world.git.atServer(
-                "show", status().plan.head + ":" + RoundDerivation.folder(roles.change()) + "REVIEW.md");
+                "show", status().plan.head + ":" + ChangeIds.of(roles.change()).folder() + "REVIEW.md");
     }
 
     String state() {

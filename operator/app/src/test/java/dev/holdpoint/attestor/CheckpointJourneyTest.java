@@ -12,11 +12,11 @@ import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Enclosed;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.git.ledger.GitLedger;
@@ -175,7 +175,7 @@ class CheckpointJourneyTest {
     void no_checkpoint_is_written_into_a_ledger_that_was_rolled_back() {
         grow();
         world.hasSeen(Shop.STACK, world.git.append(ShopWorld.withdrawn("lost")));
-        world.git.atServer("update-ref", LedgerFolder.BRANCH, LedgerFolder.BRANCH + "~1");
+        world.git.atServer("update-ref", RefNames.LEDGER, RefNames.LEDGER + "~1");
 
         assertThatThrownBy(this::checkpoint).isInstanceOf(Stalled.class).hasMessageContaining("rolled back");
     }

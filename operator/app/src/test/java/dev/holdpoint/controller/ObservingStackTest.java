@@ -16,14 +16,15 @@ import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.cli.follow.ChangeReport;
 import dev.holdpoint.cli.follow.ChangeStanding;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.branch.AppliedInputs;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Shop;
@@ -103,7 +104,7 @@ final class ObservingStackTest {
 
     private void allow() {
         String commit = status().permission.commit;
-        String tag = RoundDerivation.branch(roles.change()) + "/allow/" + commit.substring(0, 12) + "/ada";
+        String tag = RefNames.branch(ChangeIds.of(roles.change())) + "/allow/" + commit.substring(0, 12) + "/ada";
         team.git("ada", "fetch", "-q", "origin", "+refs/holdpoint/*:refs/holdpoint/*");
         team.git(
                 "ada",

@@ -32,11 +32,7 @@ final class EndEntries {
         Optional<OutcomeStatus> outcome = Optional.ofNullable(status.outcome);
         return new ChangeEnded(
                 end,
-                new ChangeEnded.Subject(
-                        context.change().getMetadata().getNamespace() + "/"
-                                + context.change().getMetadata().getName(),
-                        context.uid(),
-                        seen.round()),
+                new ChangeEnded.Subject(context.id().toString(), context.uid(), seen.round()),
                 seen.order()
                         .map(order -> new ChangeEnded.Order(
                                 new PlanApproved.Place(context.stack(), order), Sha256.parse(status.plan.digest))),

@@ -11,6 +11,7 @@ import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.ProviderPermission;
 import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Forges;
 import dev.holdpoint.ports.Unavailable;
@@ -46,8 +47,7 @@ record ProviderHold(Forges forges, Clock clock) implements ApplyHold {
         if (sources.isEmpty() || permission(seen).isPresent()) {
             return Optional.empty();
         }
-        String name = seen.change().getMetadata().getNamespace() + "/"
-                + seen.change().getMetadata().getName();
+        String name = ChangeIds.of(seen.change()).toString();
         String command = CommandText.allow(name, seen.standing().orElseThrow().changeCommit());
         return Optional.of(Outcome.awaits(
                 new Hold(

@@ -26,8 +26,7 @@ final class RefusalEntries {
 
     static ChangeRefused fact(ChangeContext context, int round) {
         ChangeStatus status = context.change().getStatus();
-        String name = context.change().getMetadata().getNamespace() + "/"
-                + context.change().getMetadata().getName();
+        String name = context.id().toString();
         Optional<PlanStatus> plan =
                 Optional.ofNullable(status.plan).filter(it -> it.round != null && it.round == round);
         return new ChangeRefused(
@@ -35,7 +34,7 @@ final class RefusalEntries {
                 context.stack(),
                 plan.flatMap(it -> Sha256.tryParse(it.digest)),
                 rules(status),
-                plan.flatMap(it -> review(context, ".holdpoint/changes/" + name + "/REVIEW.md", it.review))
+                plan.flatMap(it -> review(context, context.id().folder() + "REVIEW.md", it.review))
                         .map(Enclosed::of));
     }
 

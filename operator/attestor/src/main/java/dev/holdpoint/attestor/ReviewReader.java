@@ -6,6 +6,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Forge;
@@ -21,7 +22,6 @@ import dev.holdpoint.reconcile.round.RoundReviews;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.reconcile.watch.ObservedForge;
-import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -185,12 +185,10 @@ final class ReviewReader {
             }
         }
         String head = Objects.requireNonNullElse(
-                context.change().getStatus().pullRequest.branch, RoundDerivation.branch(context.change()));
+                context.change().getStatus().pullRequest.branch, RefNames.branch(context.id()));
         String base = context.settings().repository().getSpec().baseBranch;
         Forge.PullRequest pull = forge.get(number).orElseThrow(() -> ended(number));
-        if (!pull.head().equals(head)
-                || !head.startsWith("holdpoint/")
-                || !pull.base().equals(base)) {
+        if (!pull.head().equals(head) || !RefNames.isOwn(head) || !pull.base().equals(base)) {
             throw new Stalled("pull request " + number + " does not merge " + head + " into " + base
                     + ", so its reviews are not counted; change its target branch back, or withdraw the change");
         }

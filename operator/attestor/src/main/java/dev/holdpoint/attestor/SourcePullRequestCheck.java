@@ -3,6 +3,7 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.ForgeAccount;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -35,8 +36,7 @@ record SourcePullRequestCheck(ChangeContext context, Forge forge, Changes change
                         .userName()
                         .equals(context.change().getSpec().requester)
                 || !forge.headRef(source.number).equals(source.ref)
-                || (!pull.head().equals(source.branch)
-                        && (source.branch != null || pull.head().startsWith("holdpoint/")))) {
+                || (!pull.head().equals(source.branch) && (source.branch != null || RefNames.isOwn(pull.head())))) {
             throw new Stalled(
                     "pull request " + source.number
                             + " has another author or branch than the change names; withdraw the change, and check who can act as the operator");

@@ -9,11 +9,11 @@ import dev.holdpoint.core.flow.StagingGate;
 import dev.holdpoint.core.ledger.InputVersion;
 import dev.holdpoint.core.ledger.StackApply;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.branch.StagingRemarks;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.Soak;
 import dev.holdpoint.review.text.PlanDestroys;
 import java.util.HashSet;
@@ -110,8 +110,7 @@ record StagingReport(AttestorObservation seen, StagingCheck check) {
                 sibling(changes)
                         .ifPresent(change -> planned(change).ifPresent(destroys -> {
                             inStaging.addAll(destroys);
-                            status.comparedWith = change.getMetadata().getNamespace() + "/"
-                                    + change.getMetadata().getName();
+                            status.comparedWith = ChangeIds.of(change).toString();
                         }));
             }
             status.extraDestroys = limited(
@@ -153,7 +152,8 @@ record StagingReport(AttestorObservation seen, StagingCheck check) {
                 .map(status -> status.plan)
                 .map(plan -> plan.head)
                 .filter(head -> context().repository().contains(head, head))
-                .flatMap(head -> context().repository().file(head, RoundDerivation.folder(change) + "plan.json"))
+                .flatMap(head ->
+                        context().repository().file(head, ChangeIds.of(change).folder() + "plan.json"))
                 .flatMap(json -> PlanDestroys.in(json).ok());
     }
 

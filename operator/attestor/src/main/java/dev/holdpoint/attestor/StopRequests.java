@@ -8,6 +8,7 @@ import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.InterventionRequest.Action;
 import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.StopView;
 import dev.holdpoint.core.ledger.ChangeEnded;
@@ -83,8 +84,8 @@ final class StopRequests {
             return Optional.empty();
         }
         ApprovalStatement statement = approved.get().template();
-        ChangeEnded.Subject subject = new ChangeEnded.Subject(
-                statement.subject().namespace() + "/" + statement.subject().name(), context.uid(), round);
+        ChangeEnded.Subject subject =
+                new ChangeEnded.Subject(statement.subject().id().toString(), context.uid(), round);
         Action action = recorded.isEmpty() ? Action.STOP : Action.KILL;
         Function<Stream<Request>, Optional<Intervention>> first =
                 requests -> requests.filter(request -> action == Action.STOP || request.kill())
@@ -93,7 +94,7 @@ final class StopRequests {
                                         action, person, context.stack(), Optional.of(subject), request.evidence())))
                         .filter(entry -> !isUsed(context, entry))
                         .findFirst();
-        return first.apply(tags(context, subject, statement)).or(() -> first.apply(comments(context).stream()));
+        return first.apply(tags(context, statement)).or(() -> first.apply(comments(context).stream()));
     }
 
     /** A comment stays on its pull request, and must not stop the next apply too. */
@@ -112,8 +113,11 @@ final class StopRequests {
         return evidence.person(roster, context.stack(), clock.instant()).ok();
     }
 
-    private static Stream<Request> tags(ChangeContext context, ChangeEnded.Subject subject, ApprovalStatement round) {
-        return context.repository().tags(context.refs(), InterventionRequest.stopTags(subject.change())).stream()
+    private static Stream<Request> tags(ChangeContext context, ApprovalStatement round) {
+        return context
+                .repository()
+                .tags(context.refs(), RefNames.stopTags(round.subject().id()))
+                .stream()
                 .flatMap(tag -> InterventionRequest.of(tag).ok().stream()
                         .filter(it ->
                                 it.equals(InterventionRequest.toStop(round, it.action() == Action.KILL, it.reason())))
@@ -144,7 +148,7 @@ final class StopRequests {
         PullRequestSource source = context.change().getSpec().source.pullRequest;
         return (source != null && source.number == number)
                 || forge.get(number)
-                        .filter(pull -> pull.head().startsWith("holdpoint/")
+                        .filter(pull -> RefNames.isOwn(pull.head())
                                 && new PlanHeads(context, changes).hasEdits(pull.headCommit()))
                         .isPresent();
     }

@@ -9,6 +9,7 @@ import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.Vote;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.ledger.History;
@@ -197,14 +198,13 @@ final class VoteReport {
     private static VoteStatus vote(String ref, String person) {
         VoteStatus vote = new VoteStatus();
         vote.person = person;
-        vote.tag = ref.substring("refs/tags/".length());
+        vote.tag = RefNames.shortName(ref);
         return vote;
     }
 
     /** Whose name the tag bears; who signed it, nobody knows. */
     private static String personIn(String ref) {
-        String[] parts = ref.split("/", -1);
-        String name = parts.length > 6 ? parts[6] : "";
+        String name = RefNames.personOfVote(ref);
         return name.matches("[a-z0-9][-a-z0-9.]{0,62}")
                 ? name
                 : "unknown-" + Sha256.of(ref.getBytes(StandardCharsets.UTF_8)).shortName(8);

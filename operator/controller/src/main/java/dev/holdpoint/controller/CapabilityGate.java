@@ -42,10 +42,7 @@ final class CapabilityGate {
             ChangeContext context, ChangeBranch.Standing standing, List<ScanFinding> altered, Instant now) {
         this.altered = altered;
         this.allowance = standing.allowance(context);
-        this.command = CommandText.allow(
-                context.change().getMetadata().getNamespace() + "/"
-                        + context.change().getMetadata().getName(),
-                standing.changeCommit());
+        this.command = CommandText.allow(context.id().toString(), standing.changeCommit());
         this.byComment = context.settings().countsReviews() && allowance.admitsForge();
         this.allowedBy = KeptPermissions.allowances(context, standing, now).stream()
                 .flatMap(one -> comment(context, one).or(() -> tag(context, one, now)).stream())

@@ -1,8 +1,8 @@
 package dev.holdpoint.controller;
 
-import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
 import dev.holdpoint.controller.pullrequest.PullRequestBranch;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.PushResult;
@@ -46,8 +46,8 @@ final class ChangeRefs {
                         Stream.of(
                                 context.branchRef(),
                                 context.heldRef(),
-                                KeptPermissions.ref(context),
-                                "refs/heads/" + ExtraPullRequest.branchOf(context.change())),
+                                RefNames.allowed(context.id()),
+                                RefNames.HEADS + RefNames.extraBranch(context.id())),
                         PullRequestBranch.leftOver(context, operator).stream())
                 .filter(ref -> context.refs().at(ref).isPresent())
                 .toList();

@@ -4,6 +4,7 @@ import dev.holdpoint.api.BranchStatus;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.apply.StackMode;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.DraftState;
@@ -16,6 +17,7 @@ import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.core.flow.WaitReason;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.Outcome;
@@ -28,7 +30,6 @@ import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.commits.InlineBase;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.runs.RunRoles;
-import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -203,7 +204,7 @@ final class ControllerRole implements Role {
     private static void branch(ChangeStatus status, InfrastructureChange change, ControllerObservation seen) {
         seen.branch().standing().ifPresent(standing -> {
             BranchStatus branch = new BranchStatus();
-            branch.name = RoundDerivation.branch(change);
+            branch.name = RefNames.branch(ChangeIds.of(change));
             branch.base = standing.base();
             branch.changeCommit = standing.changeCommit();
             branch.previewCommit = standing.head().equals(standing.changeCommit()) ? null : standing.head();

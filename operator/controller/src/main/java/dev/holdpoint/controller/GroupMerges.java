@@ -2,6 +2,7 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Changes;
@@ -67,8 +68,7 @@ record GroupMerges(MergeOfChange single, Changes changes) implements MergeOfChan
 
     private static String trailer(InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
-        return "\nHoldpoint-Merged-With: " + change.getMetadata().getNamespace() + "/"
-                + change.getMetadata().getName()
+        return "\nHoldpoint-Merged-With: " + ChangeIds.of(change)
                 + ", plan " + status.plan.digest + ", order " + status.approval.order + ", approved by "
                 + String.join(", ", status.approval.approvers) + "\n" + ChangeMessage.UID + ": "
                 + change.getMetadata().getUid();

@@ -5,12 +5,12 @@ import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PreviousRound;
 import dev.holdpoint.api.TierName;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.Preview;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.PlanComparison;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,8 +114,8 @@ final class PreviousRounds {
             return List.of("That round had no plan.");
         }
         String folder = previous.change == null
-                ? RoundDerivation.folder(context.change())
-                : RoundDerivation.folder(context.change()).replaceFirst("[^/]+/$", "") + previous.change + "/";
+                ? context.id().folder()
+                : new ChangeId(context.id().namespace(), previous.change).folder();
         return Optional.of(previous.head)
                 .filter(head -> context.repository().contains(head, head))
                 .flatMap(head -> context.repository().file(head, folder + "plan.json"))

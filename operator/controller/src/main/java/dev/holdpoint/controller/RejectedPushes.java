@@ -1,6 +1,7 @@
 package dev.holdpoint.controller;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.RefMove;
@@ -28,7 +29,8 @@ final class RejectedPushes {
                     + "|prohibited (?:by the )?pattern|protected from changing file|larger than the allowed size|file size limit");
 
     /** Links would push the file's name out of the finding. The requester chooses part of a ref's name. */
-    private static final Pattern LINKS_AND_REFS = Pattern.compile("\\(\\?\\)[^:]*+://\\S++|\\S*holdpoint/\\S++");
+    private static final Pattern LINKS_AND_REFS =
+            Pattern.compile("\\(\\?\\)[^:]*+://\\S++|\\S*" + RefNames.OWN + "\\S++");
 
     private final Cache<String, Rejection> byUid = Caches.ofSize(MAX_CACHED).build();
     private final ChangeBranch branches;

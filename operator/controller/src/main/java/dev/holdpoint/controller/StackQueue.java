@@ -16,6 +16,7 @@ import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.ReplanTurn;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.reconcile.Changes;
@@ -152,8 +153,7 @@ final class StackQueue {
                 || status.phase == Phase.Rejected) {
             return Optional.empty();
         }
-        String id =
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        String id = ChangeIds.of(change).toString();
         ChangeProgress progress = ChangeProgress.of(status);
         boolean running = progress.isWithHoldpoint() || (justProposed && progress.waitsFor(Actor.APPROVERS));
         return Optional.of(running ? new ImportStatus.Running(id) : new ImportStatus.Waiting(id));
@@ -174,7 +174,7 @@ final class StackQueue {
         Optional<String> blocker = context.history()
                 .approval(new PlanApproved.Place(context.stack(), order))
                 .map(approved -> approved.template().subject())
-                .map(change -> change.namespace() + "/" + change.name());
+                .map(change -> change.id().toString());
         return new QueuePosition.Busy(
                 "order " + order + blocker.map(it -> " of " + it).orElse("") + " is applied and not merged yet",
                 WaitReason.OTHER_CHANGE.cause().behind(blocker));
@@ -187,10 +187,8 @@ final class StackQueue {
             if (other.getStatus() != null) {
                 order(context, other)
                         .filter(order -> order < mine)
-                        .ifPresent(order -> earlier.put(
-                                order,
-                                other.getMetadata().getNamespace() + "/"
-                                        + other.getMetadata().getName()));
+                        .ifPresent(
+                                order -> earlier.put(order, ChangeIds.of(other).toString()));
             }
         });
         return Optional.ofNullable(earlier.firstEntry())

@@ -1,8 +1,9 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.commits.ChangeMessage;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.function.BiConsumer;
 final class Successions {
     private final Changes changes;
     private final BiConsumer<String, String> wake;
-    private final Map<String, Set<String>> newer = new ConcurrentHashMap<>();
+    private final Map<ChangeId, Set<String>> newer = new ConcurrentHashMap<>();
 
     /** @param wake looks at the change with this namespace and name soon */
     Successions(Changes changes, BiConsumer<String, String> wake) {
@@ -34,7 +35,7 @@ final class Successions {
             return;
         }
         String namespace = change.getMetadata().getNamespace();
-        boolean fresh = newer.computeIfAbsent(key(namespace, older), k -> ConcurrentHashMap.newKeySet())
+        boolean fresh = newer.computeIfAbsent(new ChangeId(namespace, older), k -> ConcurrentHashMap.newKeySet())
                 .add(change.getMetadata().getName());
         if (fresh) {
             wake.accept(namespace, older);
@@ -43,14 +44,14 @@ final class Successions {
 
     /** A newer change by the same requester on the same stack that names this one. */
     Optional<String> supersededBy(InfrastructureChange change) {
-        return successor(change).map(ChangeMessage::place);
+        return successor(change).map(ChangeIds::of).map(ChangeId::toString);
     }
 
     /** The same as an object. */
     Optional<InfrastructureChange> successor(InfrastructureChange change) {
         String namespace = change.getMetadata().getNamespace();
         String name = change.getMetadata().getName();
-        Set<String> noted = newer.getOrDefault(key(namespace, name), Set.of());
+        Set<String> noted = newer.getOrDefault(new ChangeId(namespace, name), Set.of());
         for (String other : new TreeSet<>(noted)) {
             Optional<InfrastructureChange> found =
                     changes.find(namespace, other).filter(it -> takesThePlaceOf(it, change));
@@ -80,9 +81,5 @@ final class Successions {
     /** A name alone may be that of a change which was deleted and made again since. */
     private static Instant made(InfrastructureChange change) {
         return Instant.parse(change.getMetadata().getCreationTimestamp());
-    }
-
-    private static String key(String namespace, String name) {
-        return namespace + "/" + name;
     }
 }

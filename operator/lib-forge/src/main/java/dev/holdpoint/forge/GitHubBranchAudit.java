@@ -1,8 +1,8 @@
 package dev.holdpoint.forge;
 
+import static dev.holdpoint.core.change.RefNames.LEDGER_BRANCH;
 import static dev.holdpoint.forge.GitHubRulesets.PAGE;
 import static dev.holdpoint.forge.GitHubRulesets.type;
-import static dev.holdpoint.forge.OwnPushes.LEDGER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeSpec;
@@ -53,18 +53,18 @@ final class GitHubBranchAudit {
         if (account == Account.READER) {
             return List.of();
         }
-        if (api.allIfReadable(api.repo + "/rules/branches/" + LEDGER).isEmpty()) {
+        if (api.allIfReadable(api.repo + "/rules/branches/" + LEDGER_BRANCH).isEmpty()) {
             return List.of(Problem.unsafe(
                     true,
                     "the repository's rulesets cannot be read; a private repository on GitHub Free has none, so every writer can delete the ledger or merge unapplied edits",
-                    "Move to a paid plan, such as GitHub Team. Then protect " + base + " and " + LEDGER
+                    "Move to a paid plan, such as GitHub Team. Then protect " + base + " and " + LEDGER_BRANCH
                             + " as docs/install/forges.md#github says."));
         }
         GitHubBranch onBase = GitHubBranch.read(api, base);
-        GitHubBranch ledger = GitHubBranch.read(api, LEDGER);
+        GitHubBranch ledger = GitHubBranch.read(api, LEDGER_BRANCH);
         OwnPushes own = OwnPushes.of(account, style);
         if (account == Account.ATTESTOR) {
-            problems.addAll(pushes.branch(LEDGER, ledger.rules(), own, Set.of()));
+            problems.addAll(pushes.branch(LEDGER_BRANCH, ledger.rules(), own, Set.of()));
             new GitHubChecksAudit(api, base).problem(onBase, spec).ifPresent(problems::add);
         } else {
             merging(onBase, pushes.branch(base, onBase.rules(), own, Set.of("required_linear_history")));
@@ -194,8 +194,8 @@ final class GitHubBranchAudit {
                 .allMatch(GitHubRulesets::bypassesPushes)) {
             problems.add(Problem.unsafe(
                     !ledger.hasClassic(),
-                    "no ruleset keeps the operator from pushing to " + LEDGER,
-                    PAGE + "add one for " + LEDGER + " that restricts creations, updates and deletions, with only the"
+                    "no ruleset keeps the operator from pushing to " + LEDGER_BRANCH,
+                    PAGE + "add one for " + LEDGER_BRANCH + " that restricts creations, updates and deletions, with only the"
                             + " attestor on its bypass list. The attestor needs an App or an account of its own."));
         }
     }

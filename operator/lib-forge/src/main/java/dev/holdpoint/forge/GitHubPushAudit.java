@@ -1,6 +1,7 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit.Problem;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ record GitHubPushAudit(GitHubApi api, GitHubRulesets rulesets) {
                             sure,
                             GitHubRulesets.name(it.getKey()) + (sure ? " refuses" : " may refuse")
                                     + " this role's pushes to "
-                                    + (branch.startsWith("holdpoint/") ? "holdpoint/**" : branch) + " ("
+                                    + (RefNames.isOwn(branch) ? RefNames.OWN + "**" : branch) + " ("
                                     + String.join(", ", it.getValue()) + ")",
                             BYPASS);
                 })
@@ -136,7 +137,7 @@ record GitHubPushAudit(GitHubApi api, GitHubRulesets rulesets) {
         return patterns.valueStream()
                 .map(JsonNode::asText)
                 .anyMatch(glob -> glob.equals("~ALL")
-                        || ("refs/tags/" + OwnPushes.TAG)
+                        || (RefNames.TAGS + OwnPushes.TAG)
                                 .matches(Pattern.quote(glob)
                                         .replace("**/", "\\E(?:[^/]+/){0,}\\Q")
                                         .replace("*", "\\E[^/]{0,}\\Q")));

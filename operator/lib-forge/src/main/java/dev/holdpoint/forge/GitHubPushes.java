@@ -4,6 +4,7 @@ import static dev.holdpoint.forge.JsonFields.text;
 import static dev.holdpoint.forge.JsonFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.Forge;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ record GitHubPushes(List<Push> pushes, String head) {
 
     /** Empty for a fork that is deleted, or that the credential cannot read. */
     static Optional<GitHubPushes> of(GitHubApi api, JsonNode pullRequest) {
-        String query = "/activity?ref=" + GitHubApi.encode("refs/heads/" + text(pullRequest, "/head/ref"));
+        String query = "/activity?ref=" + GitHubApi.encode(RefNames.HEADS + text(pullRequest, "/head/ref"));
         Optional<List<JsonNode>> rows = GitHubJson.isFork(pullRequest)
                 ? Optional.of(pullRequest.at("/head/repo/full_name").asText(""))
                         .filter(name -> name.matches("[-\\w]+/(?!\\.\\.?$)[-\\w.]+"))

@@ -7,6 +7,7 @@ import static dev.holdpoint.forge.JsonFields.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit;
 import java.time.Clock;
@@ -26,7 +27,7 @@ public final class GitLabAudit implements ForgeAudit {
     private static final int DEVELOPER = 30;
     private static final int OWNER = 50;
     private static final int EXPIRY_WARNING_DAYS = 14;
-    private static final String LEDGER = OwnPushes.LEDGER;
+    private static final String LEDGER = RefNames.LEDGER_BRANCH;
 
     /** The releases before 18.5. */
     private static final Pattern WITHOUT_APPROVAL_TIMES = Pattern.compile("(?:1[0-7]|18\\.[0-4])\\.");

@@ -2,7 +2,7 @@ package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeSpec;
-import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.ForgeAudit;
@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
  * branch, which shows whether it is protected and whether this account may push to it.
  */
 public final class GiteaAudit implements ForgeAudit {
-    private static final String LEDGER = LedgerFolder.BRANCH.substring("refs/heads/".length());
+    private static final String LEDGER = RefNames.LEDGER_BRANCH;
 
     private final ForgeAddress address;
     private final RestClient api;
@@ -239,7 +239,7 @@ public final class GiteaAudit implements ForgeAudit {
         return api.get(repo + "/branches?limit=50")
                 .body()
                 .valueStream()
-                .filter(branch -> branch.path("name").asText().startsWith("holdpoint/") && isProtected(branch))
+                .filter(branch -> RefNames.isOwn(branch.path("name").asText()) && isProtected(branch))
                 .limit(1)
                 .map(branch -> new Problem(
                         true,

@@ -1,6 +1,7 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.Forge;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,7 +81,7 @@ final class GiteaPushes {
         }
         boolean fork = !pull.at("/head/repo_id").equals(pull.at("/base/repo_id"));
         int[] hidden = fork ? new int[] {403, 404} : new int[0];
-        String ref = "refs/heads/" + JsonFields.text(pull, "/head/label");
+        String ref = RefNames.HEADS + JsonFields.text(pull, "/head/label");
 
         Set<Forge.Push> pushes = new HashSet<>(known.pushes());
         Instant newest = known.upTo();

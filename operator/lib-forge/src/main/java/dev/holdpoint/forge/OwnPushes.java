@@ -1,5 +1,7 @@
 package dev.holdpoint.forge;
 
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.intake.Requester;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit.Account;
@@ -14,20 +16,20 @@ import java.util.regex.PatternSyntaxException;
  * @param addresses of authors and committers, the committer's first
  */
 record OwnPushes(List<String> branches, List<String> addresses, List<String> messages) {
-    static final String LEDGER = "holdpoint-ledger";
+    private static final ChangeId CHANGE = new ChangeId("namespace", "change");
 
     /** The tag of a signed vote, which a person pushes and the operator deletes. */
-    static final String TAG = "holdpoint/namespace/change/r1/person";
+    static final String TAG = RefNames.shortName(RefNames.voteTags(CHANGE, 1)) + "person";
 
     static OwnPushes of(Account account, CommitStyle style) {
         String prefix = style.prefix().map(it -> it + " ").orElse("");
         return account == Account.ATTESTOR
                 ? new OwnPushes(
-                        List.of(LEDGER),
+                        List.of(RefNames.LEDGER_BRANCH),
                         List.of(style.attestorEmail().orElse(CommitStyle.ATTESTOR)),
                         List.of(prefix + "Record approved, entry 1"))
                 : new OwnPushes(
-                        List.of("holdpoint/namespace/change", "holdpoint/_pr/namespace/change"),
+                        List.of(RefNames.branch(CHANGE), RefNames.pullRequestBranch(CHANGE)),
                         style.operatorEmail()
                                 .map(List::of)
                                 .orElse(List.of(CommitStyle.OPERATOR, "person" + Requester.DOMAIN)),

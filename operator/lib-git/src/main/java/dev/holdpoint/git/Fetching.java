@@ -1,5 +1,6 @@
 package dev.holdpoint.git;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.Stalled;
 import java.io.IOException;
 import java.util.Collection;
@@ -74,7 +75,7 @@ final class Fetching {
         SortedMap<String, Ref> agents = new TreeMap<>();
         for (Ref ref : refs) {
             if (scope.holds(ref.getName()) && ref.getObjectId() != null) {
-                (ref.getName().startsWith(RefScope.AGENTS) ? agents : others).put(ref.getName(), ref);
+                (ref.getName().startsWith(RefNames.AGENTS) ? agents : others).put(ref.getName(), ref);
             }
         }
         if (others.size() > most) {
@@ -82,7 +83,7 @@ final class Fetching {
                     + String.join(
                             ", ",
                             scope.prefixes().stream()
-                                    .filter(it -> !it.equals(RefScope.AGENTS))
+                                    .filter(it -> !it.equals(RefNames.AGENTS))
                                     .toList())
                     + "; at most " + most + " are read. Delete old ones.");
         }

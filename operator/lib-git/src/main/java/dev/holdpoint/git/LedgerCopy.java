@@ -1,6 +1,6 @@
 package dev.holdpoint.git;
 
-import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Refs;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import org.eclipse.jgit.lib.ObjectId;
 
 /** The ledger's branch in a local copy of its own, which follows the polls of the other refs. */
 final class LedgerCopy {
-    static final RefScope SCOPE = new RefScope(List.of(LedgerFolder.BRANCH), List.of(), true);
+    static final RefScope SCOPE = new RefScope(List.of(RefNames.LEDGER), List.of(), true);
 
     /** Own commits are stored only temporarily, so they are fetched after this time. */
     private static final Duration UNFETCHED = Duration.ofMinutes(5);
@@ -37,7 +37,7 @@ final class LedgerCopy {
 
     /** Fetches the ledger if it has moved. It may have moved again since it was listed. */
     Refs follow(Refs listed) throws IOException {
-        Optional<String> tip = listed.at(LedgerFolder.BRANCH);
+        Optional<String> tip = listed.at(RefNames.LEDGER);
         QuarantineStore store = repository.store();
         if (tip.isEmpty()
                 || (tip.equals(pushed) && clock.getAsLong() - fetchedAt < UNFETCHED.toNanos())
@@ -45,15 +45,15 @@ final class LedgerCopy {
             return listed;
         }
         pushed = Optional.empty();
-        at = repository.fetch().at(LedgerFolder.BRANCH);
+        at = repository.fetch().at(RefNames.LEDGER);
         fetchedAt = clock.getAsLong();
         // No untrusted ref is fetched there, so nothing else removes the objects that appends have written.
         store.allowance();
-        return listed.after(List.of(new RefMove(LedgerFolder.BRANCH, tip, at)));
+        return listed.after(List.of(new RefMove(RefNames.LEDGER, tip, at)));
     }
 
     void pushed(RefMove move) {
-        if (move.ref().equals(LedgerFolder.BRANCH)) {
+        if (move.ref().equals(RefNames.LEDGER)) {
             pushed = move.to();
         }
     }

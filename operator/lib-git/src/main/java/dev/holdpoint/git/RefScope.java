@@ -1,6 +1,7 @@
 package dev.holdpoint.git;
 
-import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.Repository;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,17 +15,9 @@ import org.eclipse.jgit.transport.RefSpec;
  * @param shallow whether older commits are fetched only when a read needs them
  */
 public record RefScope(List<String> names, List<String> prefixes, boolean shallow) {
-    static final String HEADS = "refs/heads/";
-    static final String TAGS = "refs/tags/";
-
-    /** Branches that agents may push. */
-    static final String AGENTS = HEADS + "agents/";
-
-    /** Holdpoint's own branches, one for each change. */
-    private static final String CHANGES = HEADS + "holdpoint/";
 
     /** All branches and tags. */
-    public static final RefScope ALL = new RefScope(List.of(), List.of(HEADS, TAGS));
+    public static final RefScope ALL = new RefScope(List.of(), List.of(RefNames.HEADS, RefNames.TAGS));
 
     public RefScope {
         names = List.copyOf(names);
@@ -42,28 +35,28 @@ public record RefScope(List<String> names, List<String> prefixes, boolean shallo
      */
     public static RefScope ofRole(String baseBranch) {
         return new RefScope(
-                List.of(HEADS + baseBranch, LedgerFolder.BRANCH),
-                List.of(CHANGES, Repository.HELD, Repository.MODULES, AGENTS, TAGS + "holdpoint/"),
+                List.of(RefNames.HEADS + baseBranch, RefNames.LEDGER),
+                List.of(RefNames.OWN_BRANCHES, RefNames.HELD, RefNames.MODULES, RefNames.AGENTS, RefNames.OWN_TAGS),
                 true);
     }
 
     /** What one change needs: the base branch, the ledger, its own branch, its votes, and modules that its stack may list. */
     public static RefScope of(String baseBranch, String namespace, String change) {
-        String own = "holdpoint/" + namespace + "/" + change;
+        ChangeId id = new ChangeId(namespace, change);
         return new RefScope(
-                List.of(HEADS + baseBranch, LedgerFolder.BRANCH, HEADS + own, Repository.APPLIED),
-                List.of(Repository.MODULES, TAGS + own + "/"),
+                List.of(RefNames.HEADS + baseBranch, RefNames.LEDGER, RefNames.branchRef(id), RefNames.APPLIED),
+                List.of(RefNames.MODULES, RefNames.tags(id)),
                 true);
     }
 
     /** Whether the ledger gets a copy of its own, so that fetching another branch's history never fetches the ledger's. */
     boolean hasLedgerApart() {
-        return names.size() > 1 && names.contains(LedgerFolder.BRANCH);
+        return names.size() > 1 && names.contains(RefNames.LEDGER);
     }
 
     /** Whether the objects of a ref are in {@link Repository#ledger}. */
     boolean isApart(String ref) {
-        return hasLedgerApart() && ref.equals(LedgerFolder.BRANCH);
+        return hasLedgerApart() && ref.equals(RefNames.LEDGER);
     }
 
     static RefScope only(String ref) {
@@ -78,7 +71,9 @@ public record RefScope(List<String> names, List<String> prefixes, boolean shallo
     RefScope tags() {
         return new RefScope(
                 List.of(),
-                prefixes.stream().filter(prefix -> prefix.startsWith(TAGS)).toList());
+                prefixes.stream()
+                        .filter(prefix -> prefix.startsWith(RefNames.TAGS))
+                        .toList());
     }
 
     boolean holds(String ref) {
@@ -87,10 +82,10 @@ public record RefScope(List<String> names, List<String> prefixes, boolean shallo
 
     /** Whether nothing can be done without this ref. The branch of a change or a module concerns only some changes. */
     boolean requires(String ref) {
-        return !ref.equals(Repository.APPLIED)
+        return !ref.equals(RefNames.APPLIED)
                 && (names.contains(ref)
                         || !(isGuest(ref)
-                                || Stream.of(CHANGES, Repository.HELD, Repository.MODULES)
+                                || Stream.of(RefNames.OWN_BRANCHES, RefNames.HELD, RefNames.MODULES)
                                         .anyMatch(ref::startsWith)));
     }
 
@@ -102,6 +97,6 @@ public record RefScope(List<String> names, List<String> prefixes, boolean shallo
     }
 
     static boolean isGuest(String ref) {
-        return ref.startsWith(AGENTS) || ref.startsWith(TAGS);
+        return ref.startsWith(RefNames.AGENTS) || ref.startsWith(RefNames.TAGS);
     }
 }

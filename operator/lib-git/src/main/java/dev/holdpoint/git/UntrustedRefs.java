@@ -1,5 +1,6 @@
 package dev.holdpoint.git;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
@@ -84,7 +85,7 @@ final class UntrustedRefs {
         SortedMap<String, String> listed = trusted.byName();
         Set<String> tags = new HashSet<>();
         listed.forEach((name, id) -> {
-            if (name.startsWith(RefScope.TAGS)) {
+            if (name.startsWith(RefNames.TAGS)) {
                 tags.add(id);
             }
         });
@@ -101,7 +102,7 @@ final class UntrustedRefs {
         SortedMap<String, String> read = new TreeMap<>();
         SortedMap<String, String> unread = new TreeMap<>(trusted.unread());
         for (Map.Entry<String, String> ref : listed.entrySet()) {
-            boolean missing = ref.getKey().startsWith(RefScope.TAGS) && tags.contains(ref.getValue());
+            boolean missing = ref.getKey().startsWith(RefNames.TAGS) && tags.contains(ref.getValue());
             (missing ? unread : read).put(ref.getKey(), missing ? words(ref.getKey(), ref.getValue()) : ref.getValue());
         }
         return new Refs(read, unread);
@@ -116,7 +117,7 @@ final class UntrustedRefs {
         }
         Set<String> wanted = Set.copyOf(open);
         Came came =
-                line.ask(scope.tags(), (name, id) -> name.startsWith(RefScope.TAGS) && wanted.contains(id), allowance);
+                line.ask(scope.tags(), (name, id) -> name.startsWith(RefNames.TAGS) && wanted.contains(id), allowance);
         if (came instanceof Came.All) {
             return;
         }

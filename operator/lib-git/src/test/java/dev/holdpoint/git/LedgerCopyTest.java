@@ -3,12 +3,12 @@ package dev.holdpoint.git;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.Stalled;
@@ -131,7 +131,7 @@ class LedgerCopyTest {
                     .hasSize((int) written.number())
                     .endsWith(1L);
             append(ledger, 1);
-            git.atServer("update-ref", LedgerFolder.BRANCH, LedgerFolder.BRANCH + "~40");
+            git.atServer("update-ref", RefNames.LEDGER, RefNames.LEDGER + "~40");
 
             assertThatThrownBy(() -> ledger.read(Optional.empty()))
                     .isInstanceOf(Stalled.class)

@@ -7,6 +7,7 @@ import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Chain;
 import dev.holdpoint.core.ledger.ChangeEnded;
@@ -167,10 +168,10 @@ public final class LargeLedger {
                 .toList();
         unwritten.clear();
         ByteArrayOutputStream script = new ByteArrayOutputStream();
-        script.writeBytes(bytes("reset " + LedgerFolder.BRANCH + "\nfrom " + LedgerFolder.BRANCH + "^0\n"));
+        script.writeBytes(bytes("reset " + RefNames.LEDGER + "\nfrom " + RefNames.LEDGER + "^0\n"));
         for (SignedEntry entry : signed) {
-            script.writeBytes(bytes(
-                    "commit " + LedgerFolder.BRANCH + "\ncommitter Holdpoint attestor <attestor@holdpoint.invalid> "
+            script.writeBytes(
+                    bytes("commit " + RefNames.LEDGER + "\ncommitter Holdpoint attestor <attestor@holdpoint.invalid> "
                             + time.getEpochSecond() + " +0000\n"));
             data(script, bytes("Record " + entry.file() + "\n"));
             Map<String, byte[]> files = LedgerFolder.files(entry);
@@ -184,8 +185,7 @@ public final class LargeLedger {
             });
         }
         Processes.must(repository, script.toByteArray(), "git", "fast-import", "--quiet");
-        return Processes.must(repository, "git", "rev-parse", LedgerFolder.BRANCH)
-                .strip();
+        return Processes.must(repository, "git", "rev-parse", RefNames.LEDGER).strip();
     }
 
     private static void data(ByteArrayOutputStream script, byte[] content) {

@@ -17,23 +17,15 @@ import java.util.function.Predicate;
  * {@link Stalled} when it is not the one that the settings name (host identity, credentials).
  */
 public interface Repository {
-    /** Branches that hold commits of shared modules. */
-    String MODULES = "refs/heads/modules/";
 
     /** Change commits that may not be on a branch yet. No forge starts CI for these refs. */
     String HELD = "refs/holdpoint/";
-
-    /** The branches of the pull requests that Holdpoint opens, as short names. No namespace has an underscore. */
-    String PULL_REQUESTS = "holdpoint/_pr/";
 
     /** The branches on which the CLI drafts edits of settings, as short names. */
     String SETTINGS_BRANCHES = "holdpoint-settings/";
 
     /** A ref below this asks the operator to open the pull request of the settings branch with the same name. */
     String SETTINGS_REQUESTS = HELD + "_settings/";
-
-    /** A branch without files whose history keeps the applied commits that the forge has squashed or rebased. */
-    String APPLIED = "refs/heads/holdpoint/_applied";
 
     /** Most paths that {@link #touched} tells; one more says that there are others. */
     int MAX_TOUCHED = 100_000;

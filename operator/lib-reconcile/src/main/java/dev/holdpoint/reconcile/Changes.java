@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.Pages;
 import io.fabric8.kubernetes.api.model.ListOptions;
@@ -155,8 +156,8 @@ public final class Changes {
     /** Of all that exist, namespace/name. A change that was created just now may be missing. */
     public Set<String> names() {
         Set<String> all = new HashSet<>();
-        Consumer<InfrastructureChange> add = change -> all.add(
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName());
+        Consumer<InfrastructureChange> add =
+                change -> all.add(ChangeIds.of(change).toString());
         index.ifPresentOrElse(outlines -> outlines.get().forEach(add), () -> each(add));
         return all;
     }

@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -95,6 +96,6 @@ public final class StepFailures {
     }
 
     static String nameOf(InfrastructureChange change) {
-        return change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        return ChangeIds.of(change).toString();
     }
 }

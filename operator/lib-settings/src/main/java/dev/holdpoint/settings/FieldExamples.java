@@ -2,6 +2,7 @@ package dev.holdpoint.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.text.Excerpt;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class FieldExamples {
             "Acknowledge",
             "arn:aws:iam::123456789012:role/example",
             ".holdpoint/settings",
-            "refs/heads/agents/example",
+            RefNames.AGENTS + "example",
             "refs/pull/1/head",
             DIGEST,
             DIGEST.substring(0, 40),

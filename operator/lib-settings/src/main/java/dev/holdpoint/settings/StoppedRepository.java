@@ -1,6 +1,7 @@
 package dev.holdpoint.settings;
 
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.text.Excerpt;
 import java.util.Optional;
@@ -25,7 +26,8 @@ public final class StoppedRepository {
         return "Look for a complete clone, and do not fetch in it: "
                 + newest.map(head -> "`holdpoint verify --head " + head.hex() + "` must pass there")
                         .orElse("take the one that fetched last")
-                + ". Push it back with `git push --force origin origin/holdpoint-ledger:refs/heads/holdpoint-ledger`."
+                + ". Push it back with `git push --force origin origin/" + RefNames.LEDGER_BRANCH + ":"
+                + RefNames.LEDGER + "`."
                 + " If no clone is complete, an installer runs `holdpoint recover --prepare --same-cluster`.";
     }
 

@@ -2,6 +2,7 @@ package dev.holdpoint.retention;
 
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.PlanSpec;
+import dev.holdpoint.ports.ChangeIds;
 import java.util.List;
 
 /**
@@ -26,7 +27,7 @@ public record PlanObservation(
                 plan.getMetadata().getName(),
                 plan.getMetadata().getUid(),
                 plan.getMetadata().getResourceVersion(),
-                spec.change.namespace + "/" + spec.change.name,
+                ChangeIds.of(spec.change).toString(),
                 spec.change.uid,
                 spec.stack,
                 spec.round,

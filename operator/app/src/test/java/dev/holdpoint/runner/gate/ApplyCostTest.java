@@ -3,9 +3,9 @@ package dev.holdpoint.runner.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.EntryKind;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.git.ledger.GitLedgerReader;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.RunApi;
@@ -73,7 +73,7 @@ class ApplyCostTest {
         assertThat(world.context(shop.change()).history().entries())
                 .extracting(Entry::kind)
                 .endsWith(EntryKind.VOTE, EntryKind.APPROVED);
-        assertThat(world.git.atServer("reflog", "show", LedgerFolder.BRANCH).lines())
+        assertThat(world.git.atServer("reflog", "show", RefNames.LEDGER).lines())
                 .hasSize(1);
     }
 

@@ -4,10 +4,12 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.Refs;
@@ -121,8 +123,7 @@ public final class CheckpointWriter {
             if (!ChangeContext.isArchived(history, change)
                     && (unfinished || !created(change).isBefore(horizon))) {
                 open.add(status.uid());
-                openNames.add(change.getMetadata().getNamespace() + "/"
-                        + change.getMetadata().getName());
+                openNames.add(ChangeIds.of(change).toString());
             }
             if (ours && !status.hasEnded()) {
                 plannedAt(change).ifPresent(plans::add);
@@ -134,7 +135,7 @@ public final class CheckpointWriter {
         Set<String> needed = new HashSet<>(finished.ofPullRequests(openNames, horizon));
         needed.addAll(finished.ofRevisions(changes, all));
         needed.addAll(finished.inStaging(stacks, horizon));
-        refs.at("refs/heads/" + repository.getSpec().baseBranch).ifPresent(base -> {
+        refs.at(RefNames.HEADS + repository.getSpec().baseBranch).ifPresent(base -> {
             needed.addAll(finished.onBranches(git, refs, base));
             needed.addAll(new UnappliedInputChanges(history, git, refs, base).of(stacks));
         });

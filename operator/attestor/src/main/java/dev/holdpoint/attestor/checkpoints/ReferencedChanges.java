@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
@@ -89,13 +90,10 @@ record ReferencedChanges(History history) {
     /** The authors of a failed change cannot approve a pull request that has its branch. */
     Set<String> onBranches(Repository git, Refs refs, String base) {
         Set<String> names = new HashSet<>();
-        for (String ref : refs.below("refs/heads/holdpoint/")) {
-            if (!ref.equals(Repository.APPLIED) && !refs.unread().containsKey(ref)) {
+        for (String ref : refs.below(RefNames.OWN_BRANCHES)) {
+            if (!ref.equals(RefNames.APPLIED) && !refs.unread().containsKey(ref)) {
                 names.addAll(PullRequestAuthors.changesOn(
-                        git,
-                        base,
-                        ref.substring("refs/heads/".length()),
-                        refs.at(ref).orElseThrow()));
+                        git, base, RefNames.shortName(ref), refs.at(ref).orElseThrow()));
             }
         }
         return history.proven().stream()

@@ -3,6 +3,7 @@ package dev.holdpoint.attestor.housekeeping;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
@@ -102,7 +103,7 @@ public final class LateMerges {
             return Optional.of("its ChangeRepository is gone");
         }
         Repository repository = ports.repositories().apply(spec.get());
-        String baseRef = "refs/heads/" + spec.get().getSpec().baseBranch;
+        String baseRef = RefNames.HEADS + spec.get().getSpec().baseBranch;
         Refs refs = repository.lastFetched();
         Optional<String> base = refs.at(baseRef);
         History history = ports.ledgers().apply(spec.get()).read(refs, LedgerHeads.of(state));

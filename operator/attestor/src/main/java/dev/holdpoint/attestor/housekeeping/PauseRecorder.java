@@ -6,6 +6,7 @@ import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.Interventions;
@@ -62,7 +63,7 @@ public final class PauseRecorder implements Runnable {
 
     /** Returns whether the ledger has all valid requests among these refs now. */
     public boolean recordNew(ChangeRepository repository, Refs refs) {
-        List<String> ids = refs.below(InterventionRequest.PAUSE_TAGS).stream()
+        List<String> ids = refs.below(RefNames.PAUSE_TAGS).stream()
                 .flatMap(ref -> refs.at(ref).stream())
                 .toList();
         String uid = repository.getMetadata().getUid();
@@ -80,13 +81,12 @@ public final class PauseRecorder implements Runnable {
         Ledger ledger = ledgers.apply(repository);
         History history = LedgerHeads.read(ledger, LedgerHeads.seenBy(states));
         // Of a pause and a resume that were signed on the same ledger, the pause wins.
-        List<SignedTag> tags =
-                ports.repositories().apply(repository).tags(refs, InterventionRequest.PAUSE_TAGS).stream()
-                        .sorted(Comparator.comparing(tag -> InterventionRequest.of(tag)
-                                .ok()
-                                .filter(it -> it.action() == InterventionRequest.Action.PAUSE)
-                                .isEmpty()))
-                        .toList();
+        List<SignedTag> tags = ports.repositories().apply(repository).tags(refs, RefNames.PAUSE_TAGS).stream()
+                .sorted(Comparator.comparing(tag -> InterventionRequest.of(tag)
+                        .ok()
+                        .filter(it -> it.action() == InterventionRequest.Action.PAUSE)
+                        .isEmpty()))
+                .toList();
         for (SignedTag tag : tags) {
             Instant now = ports.clock().instant().truncatedTo(ChronoUnit.SECONDS);
             Optional<Intervention> entry = entry(tag, history, now);

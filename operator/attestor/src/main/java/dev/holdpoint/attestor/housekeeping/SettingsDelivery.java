@@ -6,6 +6,7 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.UndeliveredSettings;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.text.Excerpt;
@@ -70,7 +71,7 @@ final class SettingsDelivery {
     boolean deliver(ChangeRepository listed, Optional<Refs> polled, History history) {
         String name = listed.getMetadata().getName();
         Repository git = ports.repositories().apply(listed);
-        String base = "refs/heads/" + listed.getSpec().baseBranch;
+        String base = RefNames.HEADS + listed.getSpec().baseBranch;
         Optional<String> head = polled.orElseGet(git::fetch).at(base);
         String inputs = head + " "
                 + history.proven().stream()

@@ -5,6 +5,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.review.text.ChangeProgress;
@@ -97,6 +98,6 @@ public record ChangeRow(
 
     /** As {@code NAMESPACE/NAME}. */
     public String id() {
-        return namespace + "/" + name;
+        return new ChangeId(namespace, name).toString();
     }
 }

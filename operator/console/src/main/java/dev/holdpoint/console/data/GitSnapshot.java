@@ -1,5 +1,7 @@
 package dev.holdpoint.console.data;
 
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Entry;
@@ -35,12 +37,8 @@ public record GitSnapshot(Optional<Fetched> fetched, Optional<String> problem) {
     }
 
     /** The review on a change's branch, if it has the digest that the change's status names. */
-    public Optional<String> reviewOnBranch(String change, String digest) {
-        return file(
-                copy -> copy,
-                head("refs/heads/holdpoint/" + change),
-                ".holdpoint/changes/" + change + "/REVIEW.md",
-                digest);
+    public Optional<String> reviewOnBranch(ChangeId change, String digest) {
+        return file(copy -> copy, head(RefNames.branchRef(change)), change.folder() + "REVIEW.md", digest);
     }
 
     /** The review that an approval or a refusal has as its attachment. */
@@ -49,7 +47,7 @@ public record GitSnapshot(Optional<Fetched> fetched, Optional<String> problem) {
         return Optional.ofNullable(entry.attachments().get(PlanApproved.REVIEW))
                 .flatMap(digest -> file(
                         Repository::ledger,
-                        archiveOf(entry).or(() -> head(LedgerFolder.BRANCH)),
+                        archiveOf(entry).or(() -> head(RefNames.LEDGER)),
                         folder + PlanApproved.REVIEW,
                         digest.hex()));
     }

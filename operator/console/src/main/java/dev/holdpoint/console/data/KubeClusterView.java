@@ -5,6 +5,7 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -82,7 +83,7 @@ public final class KubeClusterView implements ClusterView, AutoCloseable {
     @Override
     public Optional<InfrastructureChange> change(String namespace, String name) {
         return Optional.ofNullable(KubeFailure.of(
-                "read the change " + namespace + "/" + name,
+                "read the change " + new ChangeId(namespace, name),
                 () -> client.resources(InfrastructureChange.class)
                         .inNamespace(namespace)
                         .withName(name)

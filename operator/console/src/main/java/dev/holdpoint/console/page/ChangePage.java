@@ -11,6 +11,7 @@ import dev.holdpoint.console.data.ChangeRow;
 import dev.holdpoint.console.data.ClusterView;
 import dev.holdpoint.console.data.GitMirrors;
 import dev.holdpoint.console.data.GitSnapshot;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.ChangeProgress;
@@ -58,9 +59,9 @@ public final class ChangePage {
             return WebPage.message(
                     404,
                     "No such change",
-                    "The cluster has no change " + namespace + "/" + name
+                    "The cluster has no change " + new ChangeId(namespace, name)
                             + ". If it was deleted, the ledger still has its record.",
-                    "/ledger?q=" + PageQuery.encoded(namespace + "/" + name),
+                    "/ledger?q=" + PageQuery.encoded(new ChangeId(namespace, name).toString()),
                     "Search the ledger");
         }
         InfrastructureChange change = found.get();
@@ -100,7 +101,7 @@ public final class ChangePage {
                         all(status.recoveryPoints).map(ChangePage::recovery).toList(),
                         ChangeTimeline.of(row, status, entries, now),
                         supersedes,
-                        supersedes == null ? "" : PageLinks.change(namespace + "/" + supersedes),
+                        supersedes == null ? "" : PageLinks.change(new ChangeId(namespace, supersedes).toString()),
                         git.problem().orElse(""),
                         entries.isEmpty() ? "" : "/ledger?repository=" + PageQuery.encoded(repository) + "&q=" + uid));
     }

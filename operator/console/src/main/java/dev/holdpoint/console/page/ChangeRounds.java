@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.console.data.ChangeRow;
 import dev.holdpoint.console.data.GitSnapshot;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.ledger.Proven;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +40,9 @@ record ChangeRounds(
                 .filter(it -> it.entry().field("Round").equals(Integer.toString(shown)))
                 .flatMap(it -> git.reviewInLedger(it.entry()).stream())
                 .findFirst()
-                .or(() -> planned ? git.reviewOnBranch(change.id(), status.plan.review) : Optional.empty());
+                .or(() -> planned
+                        ? git.reviewOnBranch(new ChangeId(change.namespace(), change.name()), status.plan.review)
+                        : Optional.empty());
         List<FindingStatus> findings =
                 status.findings == null && status.permission != null ? status.permission.capabilities : status.findings;
         return new ChangeRounds(

@@ -3,10 +3,10 @@ package dev.holdpoint.controller.housekeeping;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
-import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.Standing;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
@@ -41,8 +41,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,11 +58,6 @@ public final class StaleRefCollector {
 
     /** The watch waits for it. */
     private static final int AT_ONCE = 200;
-
-    private static final String CHANGE = "([a-z0-9-]+/[a-z0-9.-]+)";
-    private static final Pattern BRANCH = Pattern.compile("refs/(?:heads/)?holdpoint/(?:_pr/|_allowed/)?" + CHANGE
-            + "(?:_[0-9a-f]+|" + ExtraPullRequest.SUFFIX + ")?");
-    private static final Pattern VOTE = Pattern.compile("refs/tags/holdpoint/" + CHANGE + "/(?:r[1-9][0-9]*|stop)/.+");
 
     private final KubernetesClient client;
     private final Lister lister;
@@ -113,7 +106,7 @@ public final class StaleRefCollector {
         Set<String> living = changes.names();
         SortedMap<String, String> now = new TreeMap<>();
         refs.byName().forEach((ref, at) -> {
-            if (changeOf(ref).filter(name -> !living.contains(name)).isPresent()
+            if (changeOf(ref).filter(name -> !living.contains(name.toString())).isPresent()
                     && !isInherited(git, refs, ref, living)) {
                 now.put(ref, at);
             }
@@ -130,7 +123,7 @@ public final class StaleRefCollector {
 
     /** A pull request's branch keeps its first change's name, and its newest commits name the revision that uses it. */
     private static boolean isInherited(Repository git, Refs refs, String ref, Set<String> living) {
-        return ref.startsWith("refs/heads/" + Repository.PULL_REQUESTS)
+        return RefNames.isPullRequestBranch(RefNames.shortName(ref))
                 && !refs.unread().containsKey(ref)
                 && Stream.iterate(
                                 refs.at(ref),
@@ -143,12 +136,8 @@ public final class StaleRefCollector {
     }
 
     /** The change whose branch or vote this is, by the names that Holdpoint gives them. */
-    private static Optional<String> changeOf(String ref) {
-        Matcher branch = BRANCH.matcher(ref);
-        Matcher vote = VOTE.matcher(ref);
-        return branch.matches()
-                ? Optional.of(branch.group(1))
-                : vote.matches() ? Optional.of(vote.group(1)) : Optional.empty();
+    private static Optional<ChangeId> changeOf(String ref) {
+        return RefNames.changeOfOperatorRef(ref).or(() -> RefNames.changeOfVoteOrStop(ref));
     }
 
     private void remove(ChangeRepository repository, Repository git, SortedMap<String, String> due) {
@@ -163,11 +152,12 @@ public final class StaleRefCollector {
             return;
         }
         Set<String> needed = needed(history);
-        Map<String, Boolean> gone = new HashMap<>();
+        Map<ChangeId, Boolean> gone = new HashMap<>();
         List<RefMove> moves = due.entrySet().stream()
                 .filter(ref -> isOurs(repository, git, ref.getKey(), ref.getValue()))
                 .filter(ref -> gone.computeIfAbsent(
-                        changeOf(ref.getKey()).orElseThrow(), change -> !needed.contains(change) && isGone(change)))
+                        changeOf(ref.getKey()).orElseThrow(),
+                        change -> !needed.contains(change.toString()) && isGone(change)))
                 .limit(AT_ONCE)
                 .map(ref -> new RefMove(ref.getKey(), Optional.of(ref.getValue()), Optional.empty()))
                 .toList();
@@ -184,14 +174,13 @@ public final class StaleRefCollector {
 
     /** Whatever else people keep below our names is theirs. A vote is anybody's, and its name alone makes it one. */
     private boolean isOurs(ChangeRepository repository, Repository git, String ref, String at) {
-        return !BRANCH.matcher(ref).matches() || signatures.good(git.commit(at), repository.getSpec().operatorKey);
+        return RefNames.changeOfOperatorRef(ref).isEmpty()
+                || signatures.good(git.commit(at), repository.getSpec().operatorKey);
     }
 
     /** Somebody may have made it anew since all were listed. */
-    private boolean isGone(String change) {
-        int slash = change.indexOf('/');
-        return changes.find(change.substring(0, slash), change.substring(slash + 1))
-                .isEmpty();
+    private boolean isGone(ChangeId change) {
+        return changes.find(change.namespace(), change.name()).isEmpty();
     }
 
     /**
@@ -227,8 +216,7 @@ public final class StaleRefCollector {
     }
 
     private static String nameOf(PlanApproved approved) {
-        ApprovalStatement.Subject subject = approved.template().subject();
-        return subject.namespace() + "/" + subject.name();
+        return approved.template().subject().id().toString();
     }
 
     private void push(ChangeRepository repository, Repository git, List<RefMove> moves) {

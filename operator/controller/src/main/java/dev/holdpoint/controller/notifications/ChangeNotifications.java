@@ -8,6 +8,7 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.verdict.input.DataWaiver;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.notifications.Notification;
 import dev.holdpoint.ports.notifications.Notification.Reason;
@@ -175,7 +176,7 @@ final class ChangeNotifications {
         Notification.Item item = new Notification.Item(
                 uid + "/" + key,
                 ChangeGroup.stack(change),
-                Optional.of(namespace + "/" + change.getMetadata().getName()),
+                Optional.of(ChangeIds.of(change).toString()),
                 titles.apply(change),
                 Optional.ofNullable(status.tier).map(tier -> Sentences.word(tier.name())),
                 detail,

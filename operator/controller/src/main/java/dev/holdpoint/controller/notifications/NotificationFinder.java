@@ -5,6 +5,7 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.CreationOrder;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
@@ -12,7 +13,6 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.NotificationText;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -120,7 +120,7 @@ final class NotificationFinder {
                     .flatMap(stack -> lister.find(ChangeRepository.class, stack.getSpec().repository))
                     .map(repositories)
                     .filter(git -> git.contains(plan.head, plan.head))
-                    .flatMap(git -> git.file(plan.head, RoundDerivation.folder(change) + "REVIEW.md"))
+                    .flatMap(git -> git.file(plan.head, ChangeIds.of(change).folder() + "REVIEW.md"))
                     .filter(review -> NotificationText.showsUnmasked(new String(review, StandardCharsets.UTF_8), title))
                     .map(review -> title);
         } catch (Unavailable | Stalled e) {

@@ -3,9 +3,11 @@ package dev.holdpoint.controller.pullrequest;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.Reply;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Repository;
@@ -24,9 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The pull request for applied edits that the change's own cannot bring to the base branch. It is found by the name of its branch. */
-public final class ExtraPullRequest {
-    /** Ends the name of the branch. No change's name has an underscore. */
-    public static final String SUFFIX = "_applied";
+final class ExtraPullRequest {
 
     private static final String CO_AUTHOR = "Co-authored-by";
 
@@ -47,15 +47,10 @@ public final class ExtraPullRequest {
                 .sorted(Comparator.comparing(it -> ChangeGroup.appliedAt(it).orElse(Instant.MAX)))
                 .toList();
         // Every stack of a group must find the same name, and a merged change deletes the branch that has its name.
-        this.branch = branchOf(applied.stream()
+        this.branch = RefNames.extraBranch(ChangeIds.of(applied.stream()
                 .filter(it -> !isMerged(context.with(it)))
                 .findFirst()
-                .orElse(context.change()));
-    }
-
-    /** The branch that the change's cleanup deletes, without {@code refs/heads/}. */
-    public static String branchOf(InfrastructureChange change) {
-        return Repository.PULL_REQUESTS + ChangeMessage.place(change) + SUFFIX;
+                .orElse(context.change())));
     }
 
     private static boolean isMerged(ChangeContext member) {
@@ -64,7 +59,7 @@ public final class ExtraPullRequest {
     }
 
     private String ref() {
-        return "refs/heads/" + branch;
+        return RefNames.HEADS + branch;
     }
 
     private Optional<String> head() {
@@ -142,7 +137,7 @@ public final class ExtraPullRequest {
         }
         String origin = Optional.ofNullable(context.change().getStatus().pullRequest)
                 .map(it -> it.url)
-                .orElse("`" + ChangeMessage.place(context.change()) + "`");
+                .orElse("`" + context.id() + "`");
         forge.open(branch, base(), "Applied edits: " + ChangeMessage.title(context.change()), """
     This pull request has only those edits of %s that are **already applied**. Their stacks plan no other change until it is merged.
 

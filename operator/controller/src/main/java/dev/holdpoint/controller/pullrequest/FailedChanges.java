@@ -5,6 +5,7 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
@@ -19,19 +20,14 @@ import java.util.regex.Pattern;
 
 /** After a failed or partial apply, an agent's pull request stays open so that a comment can plan its edits again. */
 final class FailedChanges {
-    private static final String OWN = "holdpoint/";
     private static final Pattern DESCRIPTION = Pattern.compile("<!-- holdpoint:change +([-0-9a-f]{36}) -->");
 
     private FailedChanges() {}
 
     /** The pull request of a failed change stays open, and continues as an ordinary one. Its description names the last revision. */
     static Optional<InfrastructureChange> of(Forge.PullRequest pull, Changes changes) {
-        String[] name = pull.head()
-                .replaceFirst("^" + OWN + "(_pr/)?", "")
-                .replaceFirst("_.*", "")
-                .split("/", -1);
         Optional<InfrastructureChange> first =
-                name.length == 2 && pull.head().startsWith(OWN) ? changes.find(name[0], name[1]) : Optional.empty();
+                RefNames.changeOfBranch(pull.head()).flatMap(id -> changes.find(id.namespace(), id.name()));
         return first.filter(change -> Revisions.number(change).equals(Optional.of(pull.number()))
                         && ChangeGroup.phase(change) != Phase.Superseded
                         && change.getStatus().pullRequest.state != PullRequestState.Detached)

@@ -9,11 +9,11 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.flow.GroupMember;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ParentChanges;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.GroupText;
 import dev.holdpoint.review.text.PullRequestText;
 import java.nio.charset.StandardCharsets;
@@ -144,7 +144,7 @@ record GroupDisplay(PullRequestDisplay display, ProgressThrottle throttle) {
                                 && change.getStatus().phase != Phase.Planning))
                 .filter(plan -> hasPreview(context, plan))
                 .map(plan -> plan.head);
-        String folder = RoundDerivation.folder(change);
+        String folder = ChangeIds.of(change).folder();
         return new GroupText.Section(
                 member,
                 Optional.of(change),

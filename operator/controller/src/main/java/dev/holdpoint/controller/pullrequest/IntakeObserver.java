@@ -3,6 +3,7 @@ package dev.holdpoint.controller.pullrequest;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.pullrequest.IntakeFlow;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
@@ -10,7 +11,6 @@ import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Edits;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Origin;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Unapplied;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
 import dev.holdpoint.reconcile.Withdrawals;
@@ -88,11 +88,11 @@ final class IntakeObserver {
 
     private static Origin origin(PullRequestDependencies parts, Discussion discussion, boolean planning) {
         Forge.PullRequest pull = discussion.pull();
-        if (pull.head().startsWith("holdpoint/")) {
+        if (RefNames.isOwn(pull.head())) {
             return new Origin.Change();
         }
         if (discussion.context().settings().repository().getSpec().settingsPath != null) {
-            if (pull.own() && pull.head().startsWith(Repository.SETTINGS_BRANCHES)) {
+            if (pull.own() && RefNames.isSettingsBranch(pull.head())) {
                 return new Origin.SettingsDraft();
             }
             if ((!planning || pull.own())

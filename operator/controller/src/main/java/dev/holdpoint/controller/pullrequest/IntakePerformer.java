@@ -1,6 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.pullrequest.IntakeFlow;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.IntakeStep;
@@ -85,7 +86,7 @@ record IntakePerformer(PullRequestDependencies parts, IntakeObserver seen) {
             case DELETE_BRANCH ->
                 context.repository()
                         .push(List.of(new RefMove(
-                                "refs/heads/" + pull.head(), Optional.of(pull.headCommit()), Optional.empty())));
+                                RefNames.HEADS + pull.head(), Optional.of(pull.headCommit()), Optional.empty())));
             case MERGE -> {
                 return seen.settings.get().merge();
             }

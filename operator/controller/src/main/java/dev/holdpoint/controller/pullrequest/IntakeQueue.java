@@ -7,6 +7,7 @@ import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.pullrequest.IntakeFlow;
 import dev.holdpoint.core.flow.pullrequest.IntakeStep;
 import dev.holdpoint.ports.Forge;
@@ -236,7 +237,7 @@ final class IntakeQueue {
     }
 
     private void openRequested(Followed followed, Repository git) {
-        if (!git.lastFetched().below(Repository.SETTINGS_REQUESTS).isEmpty()) {
+        if (!git.lastFetched().below(RefNames.SETTINGS_REQUESTS).isEmpty()) {
             ChangeContext context = context(followed);
             SettingsPullRequest.openRequested(context, forge(context))
                     .forEach(number -> followed.pending.put(number, new Attempt()));
@@ -269,7 +270,7 @@ final class IntakeQueue {
         Forge forge = forge(context);
         if (number == ALL) {
             forge.listOpen().stream()
-                    .filter(pull -> !pull.head().startsWith("holdpoint/")
+                    .filter(pull -> !RefNames.isOwn(pull.head())
                             || (followed.planning
                                     && FailedChanges.of(pull, parts.changes()).isPresent()))
                     .forEach(pull -> followed.pending.putIfAbsent(pull.number(), new Attempt()));

@@ -5,11 +5,10 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.PlanScopes;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -105,12 +104,12 @@ record IntakeSubject(
     /** Plan commits never go to a branch that Holdpoint itself reads. */
     boolean mayPush() {
         String branch = pull().head();
-        String ref = "refs/heads/" + branch;
+        String ref = RefNames.HEADS + branch;
         return split
                 || (!branch.isEmpty()
                         && branch.length() <= MAX_BRANCH
-                        && !ref.equals(LedgerFolder.BRANCH)
-                        && !ref.startsWith(Repository.MODULES)
+                        && !ref.equals(RefNames.LEDGER)
+                        && !ref.startsWith(RefNames.MODULES)
                         && parts.client().resources(ChangeRepository.class).list().getItems().stream()
                                 .noneMatch(repository ->
                                         repository.getSpec().baseBranch.equals(branch)));

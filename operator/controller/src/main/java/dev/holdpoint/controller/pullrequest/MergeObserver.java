@@ -5,6 +5,7 @@ import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.LazyFact;
@@ -28,7 +29,6 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
-import dev.holdpoint.review.derive.RoundDerivation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -96,7 +96,7 @@ final class MergeObserver {
                         .orElseGet(() ->
                                 new MergeSnapshot.Extra.Open(extra.get().pull().url(), rules(extra.get()::pull)))),
                 new MergeSnapshot.Commands(
-                        "git fetch origin " + RoundDerivation.branch(context.change()) + " && git merge " + commit
+                        "git fetch origin " + RefNames.branch(context.id()) + " && git merge " + commit
                                 + " && git push",
                         "git pull && git merge " + context.baseHead() + " && git push"));
     }
@@ -242,7 +242,7 @@ final class MergeObserver {
         return Optional.ofNullable(change.getStatus().pullRequest)
                 .filter(pull -> pull.number != null)
                 .flatMap(pull ->
-                        context.refs().at(pull.branch == null ? context.branchRef() : "refs/heads/" + pull.branch));
+                        context.refs().at(pull.branch == null ? context.branchRef() : RefNames.HEADS + pull.branch));
     }
 
     private static Optional<String> sourceHead(ChangeContext context) {

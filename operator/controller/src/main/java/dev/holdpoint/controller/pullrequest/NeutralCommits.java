@@ -3,6 +3,7 @@ package dev.holdpoint.controller.pullrequest;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.pullrequest.Reply;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.CommitDraft.FileWrite;
@@ -103,7 +104,7 @@ record NeutralCommits(Changes changes, SshSigner operator, Clock clock) {
                 clock.instant().truncatedTo(ChronoUnit.SECONDS),
                 message,
                 Optional.of(operator)));
-        Reply reply = Pushes.move(context, "refs/heads/" + pull.head(), Optional.of(head), written);
+        Reply reply = Pushes.move(context, RefNames.HEADS + pull.head(), Optional.of(head), written);
         return new Pushed(reply, reply instanceof Reply.Done ? written : head);
     }
 }

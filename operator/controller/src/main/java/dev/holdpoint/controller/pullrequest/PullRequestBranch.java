@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.pullrequest.Reply;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.RefMove;
@@ -29,14 +30,12 @@ import java.util.stream.Stream;
  * @param name without {@code refs/heads/}
  */
 public record PullRequestBranch(ChangeContext context, String name, SshSigner operator) {
-    private static final int UID_IN_NAME = 8;
 
     /** The branch for a change without a pull request. A revision may still use that of an earlier change with the same name. */
     static PullRequestBranch fresh(ChangeContext context, SshSigner operator) {
-        PullRequestBranch plain = new PullRequestBranch(
-                context, Repository.PULL_REQUESTS + ChangeMessage.place(context.change()), operator);
+        PullRequestBranch plain = new PullRequestBranch(context, RefNames.pullRequestBranch(context.id()), operator);
         PullRequestBranch unique =
-                new PullRequestBranch(context, plain.name + "_" + context.uid().substring(0, UID_IN_NAME), operator);
+                new PullRequestBranch(context, RefNames.pullRequestBranch(context.id(), context.uid()), operator);
         return unique.head().isEmpty()
                         && plain.head()
                                 .filter(head -> !plain.isOfThisChange(head))
@@ -53,7 +52,7 @@ public record PullRequestBranch(ChangeContext context, String name, SshSigner op
         }
         return Optional.of(fresh(context, operator))
                 .filter(branch -> branch.head().isEmpty())
-                .map(branch -> new RefMove("refs/heads/" + branch.name, Optional.empty(), Optional.of(changeCommit)));
+                .map(branch -> new RefMove(RefNames.HEADS + branch.name, Optional.empty(), Optional.of(changeCommit)));
     }
 
     /** The ref to delete once the change has ended. Empty if it is gone, or if a revision has taken it over. */
@@ -63,12 +62,12 @@ public record PullRequestBranch(ChangeContext context, String name, SshSigner op
         Optional<String> name = pull.isEmpty()
                 ? Optional.of(fresh(context, operator).name)
                 : pull.filter(it -> it.state != PullRequestState.Detached).map(it -> it.branch);
-        return name.map(it -> "refs/heads/" + it)
+        return name.map(it -> RefNames.HEADS + it)
                 .filter(ref -> context.refs().at(ref).isPresent());
     }
 
     Optional<String> head() {
-        return context.refs().at("refs/heads/" + name);
+        return context.refs().at(RefNames.HEADS + name);
     }
 
     /**
@@ -153,7 +152,7 @@ public record PullRequestBranch(ChangeContext context, String name, SshSigner op
 
     /** Returns false if somebody else moved the branch first. */
     private static boolean push(ChangeContext context, String name, Optional<String> seen, String commit) {
-        Reply reply = Pushes.move(context, "refs/heads/" + name, seen, commit);
+        Reply reply = Pushes.move(context, RefNames.HEADS + name, seen, commit);
         if (reply instanceof Reply.Denied(var why)) {
             throw new Stalled(why + "; allow its account to create and force-push holdpoint/**");
         }

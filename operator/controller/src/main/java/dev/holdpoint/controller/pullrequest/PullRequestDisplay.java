@@ -16,7 +16,6 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.PermissionText;
 import dev.holdpoint.review.text.PullRequestText;
 import java.nio.charset.StandardCharsets;
@@ -189,7 +188,7 @@ final class PullRequestDisplay {
                 .flatMap(id -> forge.comment(number, Optional.of(id), text.marker()))
                 .or(() -> forge.comment(number, Optional.empty(), text.marker()));
         Optional<PlanStatus> plan = plan(status);
-        String path = RoundDerivation.folder(context.change()) + "REVIEW.md";
+        String path = context.id().folder() + "REVIEW.md";
         Optional<String> review = plan.filter(it -> context.repository().contains(it.head, it.head))
                 .flatMap(it -> context.repository().file(it.head, path))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));

@@ -1,6 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.pullrequest.MergeFlow;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.MergeStep;
@@ -14,7 +15,6 @@ import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.PrunedItemStore;
-import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -143,7 +143,7 @@ public final class PullRequestMerge {
     }
 
     private static Reply keep(ChangeContext context, CommitDraft merge) {
-        Optional<String> head = context.refs().at(Repository.APPLIED);
+        Optional<String> head = context.refs().at(RefNames.APPLIED);
         List<String> missing = merge.parents().stream()
                 .skip(1)
                 .filter(commit -> !AppliedCommit.isKept(context, commit))
@@ -159,9 +159,9 @@ public final class PullRequestMerge {
                         merge.committer(),
                         merge.committer(),
                         merge.when(),
-                        "Keep the applied commit of " + ChangeMessage.place(context.change()) + "\n",
+                        "Keep the applied commit of " + context.id() + "\n",
                         merge.signer()));
-        return Pushes.move(context, Repository.APPLIED, head, commit);
+        return Pushes.move(context, RefNames.APPLIED, head, commit);
     }
 
     static Reply askForge(ChangeContext context, Forge forge, Forge.PullRequest pull, String body) {

@@ -6,6 +6,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.pullrequest.PullRequestFlow;
 import dev.holdpoint.core.flow.pullrequest.PullRequestKind;
@@ -16,6 +17,7 @@ import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.Predecessor;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.Revision;
 import dev.holdpoint.core.flow.pullrequest.PullState;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.PlanScopes;
@@ -34,7 +36,6 @@ import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.watch.ObservedForge;
-import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -168,7 +169,7 @@ final class PullRequestObserver {
     static PullState state(ChangeContext context, Optional<Forge.PullRequest> pull) {
         return pull.map(it -> switch (it.state()) {
                     case Open ->
-                        context.baseRef().equals("refs/heads/" + it.base()) ? PullState.OPEN : PullState.RETARGETED;
+                        context.baseRef().equals(RefNames.HEADS + it.base()) ? PullState.OPEN : PullState.RETARGETED;
                     case Merged -> PullState.MERGED;
                     case Closed, Detached -> PullState.CLOSED;
                 })
@@ -275,7 +276,7 @@ final class PullRequestObserver {
                 new LazyFact<>(() -> recorded.or(() -> OnBase.since(context, status.branch.changeCommit))),
                 recorded.isPresent(),
                 new LazyFact<>(() -> OnBase.needsNoMerge(context, status.branch.changeCommit)),
-                new LazyFact<>(() -> Optional.of(RoundDerivation.folder(change))
+                new LazyFact<>(() -> Optional.of(ChangeIds.of(change).folder())
                         .filter(folder -> context.repository()
                                 .file(context.baseHead(), folder + "REVIEW.md")
                                 .isPresent())));

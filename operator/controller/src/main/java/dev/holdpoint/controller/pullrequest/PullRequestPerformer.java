@@ -8,12 +8,12 @@ import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.controller.pullrequest.NeutralCommits.Pushed;
 import dev.holdpoint.controller.pullrequest.PullRequestDisplay.Shown;
 import dev.holdpoint.controller.unapplied.UnappliedChanges;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.pullrequest.CommandProblem;
 import dev.holdpoint.core.flow.pullrequest.PullRequestFlow;
 import dev.holdpoint.core.flow.pullrequest.PullRequestStep;
 import dev.holdpoint.core.flow.pullrequest.Reply;
 import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -246,7 +246,7 @@ final class PullRequestPerformer {
         // A split change's edits reach its pull request once a member has published its review, since all may run them
         // then.
         PullRequestBranch branch = new PullRequestBranch(context.refetched(), pull().head(), parts.operator());
-        return pull().head().startsWith(Repository.PULL_REQUESTS)
+        return RefNames.isPullRequestBranch(pull().head())
                         && context.refs().at(context.branchRef()).isPresent()
                         && context.repository().contains(source().commit, source().commit)
                 ? branch.update(Optional.of(source().commit))

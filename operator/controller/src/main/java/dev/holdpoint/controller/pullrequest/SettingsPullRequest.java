@@ -1,6 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Edits;
@@ -115,10 +116,10 @@ final class SettingsPullRequest {
     static List<Long> openRequested(ChangeContext context, Forge forge) {
         List<Long> opened = new ArrayList<>();
         Repository git = context.repository();
-        for (String request : context.refs().below(Repository.SETTINGS_REQUESTS)) {
-            String branch = Repository.SETTINGS_BRANCHES + request.substring(Repository.SETTINGS_REQUESTS.length());
+        for (String request : context.refs().below(RefNames.SETTINGS_REQUESTS)) {
+            String branch = RefNames.settingsBranchOf(request);
             // CI runs in the name of the account that opens a pull request, so the branch may have nothing else.
-            if (git.bring(context.refs(), "refs/heads/" + branch) instanceof UntrustedRef.Here(var head)
+            if (git.bring(context.refs(), RefNames.HEADS + branch) instanceof UntrustedRef.Here(var head)
                     && context.pullRequestCommits()
                             .pending(head)
                             .filter(paths ->

@@ -11,6 +11,7 @@ import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.NameList;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.text.ChangeProgress;
@@ -67,8 +68,7 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
         entry.stack = stack;
         Optional<InfrastructureChange> change = newest(stack);
         change.ifPresent(it -> {
-            entry.change =
-                    it.getMetadata().getNamespace() + "/" + it.getMetadata().getName();
+            entry.change = ChangeIds.of(it).toString();
             entry.phase = ChangeGroup.phase(it);
             boolean merged = entry.phase == Phase.Applied
                     && it.getStatus().outcome.merged != null

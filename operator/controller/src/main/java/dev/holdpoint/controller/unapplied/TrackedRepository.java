@@ -2,8 +2,8 @@ package dev.holdpoint.controller.unapplied;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
@@ -62,14 +62,14 @@ final class TrackedRepository {
         Repository git = repositories.apply(repository);
         Refs refs = git.lastFetched();
         String branch = repository.getSpec().baseBranch;
-        String now = refs.at("refs/heads/" + branch)
+        String now = refs.at(RefNames.HEADS + branch)
                 .orElseThrow(() -> new Stalled("the repository has no branch " + branch + "; create it"));
-        if (head.equals(Optional.of(now)) && ledgerHead.equals(refs.at(LedgerFolder.BRANCH))) {
+        if (head.equals(Optional.of(now)) && ledgerHead.equals(refs.at(RefNames.LEDGER))) {
             return false;
         }
         results = read(git, refs, now);
         head = Optional.of(now);
-        ledgerHead = refs.at(LedgerFolder.BRANCH);
+        ledgerHead = refs.at(RefNames.LEDGER);
         Map<String, UnappliedCommits> before = unapplied;
         unapplied = new HashMap<>();
         for (InfrastructureStack stack : stacks) {

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.PushResult;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.SecretStore;
@@ -98,7 +99,7 @@ class StaleRefCollectorTest {
 
     @Test
     void the_branch_of_an_extra_pull_request_is_deleted_too() {
-        world.git.atServer("update-ref", "refs/heads/" + ExtraPullRequest.branchOf(change), BRANCH);
+        world.git.atServer("update-ref", "refs/heads/" + RefNames.extraBranch(ChangeIds.of(change)), BRANCH);
 
         assertThat(looks()).isEmpty();
     }

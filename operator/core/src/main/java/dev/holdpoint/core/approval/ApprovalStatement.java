@@ -1,5 +1,7 @@
 package dev.holdpoint.core.approval;
 
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.Tier;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +63,10 @@ public record ApprovalStatement(
             demandWord("a repository", repository);
             demandWord("a target", target);
             demand(COMMIT.matcher(changeCommit).matches(), "not a commit id: " + changeCommit);
+        }
+
+        public ChangeId id() {
+            return new ChangeId(namespace, name);
         }
     }
 
@@ -145,9 +151,9 @@ public record ApprovalStatement(
         return ApprovalStatementReader.read(bytes);
     }
 
-    /** Where its votes stand: {@code refs/tags/holdpoint/<namespace>/<name>/r<round>/}. */
+    /** The prefix of this round's approvals and rejections. */
     public String tagPrefix() {
-        return "refs/tags/holdpoint/" + subject.namespace + "/" + subject.name + "/r" + round + "/";
+        return RefNames.voteTags(subject.id(), round);
     }
 
     /** Compares a vote's body without its {@code Confirm:} lines, line by line, so that the first difference can be named. */
@@ -180,7 +186,7 @@ public record ApprovalStatement(
         List<String> lines = new ArrayList<>(List.of(
                 TITLE,
                 "",
-                "Change: " + subject.namespace + "/" + subject.name,
+                "Change: " + subject.id(),
                 "Change-UID: " + subject.uid,
                 "Repository: " + subject.repository,
                 "Target: " + subject.target,

@@ -89,8 +89,7 @@ public record CombinedStatement(List<Section> sections) {
 
     /** A section up to the id of its preview commit. */
     private static String head(ApprovalStatement statement) {
-        return "Change: " + statement.subject().namespace() + "/"
-                + statement.subject().name()
+        return "Change: " + statement.subject().id()
                 + "\nRound: " + statement.round()
                 + "\nTier: " + statement.tier().name().toLowerCase(Locale.ROOT)
                 + "\nActions: " + statement.actions().words()

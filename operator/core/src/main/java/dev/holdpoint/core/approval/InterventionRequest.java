@@ -1,5 +1,7 @@
 package dev.holdpoint.core.approval;
 
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.Tier;
 import java.time.Instant;
@@ -19,9 +21,6 @@ import java.util.regex.Pattern;
  */
 public record InterventionRequest(Action action, String target, Sha256 anchor, String reason) {
     public static final String ALL_STACKS = "*";
-
-    /** The tags that pause and resume. No namespace has an underscore. */
-    public static final String PAUSE_TAGS = "refs/tags/holdpoint/_pause/";
 
     /** One line of printable ASCII, as a signed tag must be. */
     public static final Pattern REASON = Pattern.compile("|[!-~](?:[ -~]{0,198}[!-~])?");
@@ -53,23 +52,15 @@ public record InterventionRequest(Action action, String target, Sha256 anchor, S
     /** @param kill otherwise the engine is interrupted */
     public static InterventionRequest toStop(ApprovalStatement round, boolean kill, String reason) {
         return new InterventionRequest(
-                kill ? Action.KILL : Action.STOP,
-                round.subject().namespace() + "/" + round.subject().name(),
-                round.digest(),
-                reason);
-    }
-
-    /** @param change namespace/name */
-    public static String stopTags(String change) {
-        return "refs/tags/holdpoint/" + change + "/stop/";
+                kill ? Action.KILL : Action.STOP, round.subject().id().toString(), round.digest(), reason);
     }
 
     /** The name of this person's tag. */
     public String ref(String person) {
         String name = person + "_" + action.word() + "_" + anchor.shortName(12);
         return action.endsApply()
-                ? stopTags(target) + name
-                : PAUSE_TAGS + (target.equals(ALL_STACKS) ? "" : target + "_") + name;
+                ? RefNames.stopTags(ChangeId.parse(target).orElseThrow()) + name
+                : RefNames.PAUSE_TAGS + (target.equals(ALL_STACKS) ? "" : target + "_") + name;
     }
 
     public String message() {
@@ -81,7 +72,7 @@ public record InterventionRequest(Action action, String target, Sha256 anchor, S
     public static Parsed<InterventionRequest> of(SignedTag tag) {
         return TagObject.parse(tag.raw()).then(object -> {
             Matcher text = MESSAGE.matcher(object.message());
-            if (!text.matches() || !tag.ref().equals("refs/tags/" + object.tag())) {
+            if (!text.matches() || !tag.ref().equals(RefNames.TAGS + object.tag())) {
                 return new Parsed.Bad<>("the tag has another text or name than a request to stop, pause or resume");
             }
             return new Parsed.Ok<>(new InterventionRequest(

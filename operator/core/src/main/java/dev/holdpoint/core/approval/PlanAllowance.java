@@ -1,5 +1,6 @@
 package dev.holdpoint.core.approval;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.verdict.Tier;
 import java.time.Instant;
 import java.util.List;
@@ -76,7 +77,7 @@ public record PlanAllowance(Roster roster, String stack, Origin origin, String c
             case Parsed.Bad<TagObject>(var reason) -> new Parsed.Bad<>(reason);
             // Any other tag that the person signed on this commit must not count as a permission.
             case Parsed.Ok<TagObject>(var object)
-            when !("refs/tags/" + object.tag()).startsWith(ref(tagPrefix, commit)) ->
+            when !(RefNames.TAGS + object.tag()).startsWith(ref(tagPrefix, commit)) ->
                 new Parsed.Bad<>("the tag was signed under another name");
             case Parsed.Ok<TagObject>(var object)
             when !object.object().equals(commit) -> new Parsed.Bad<>("the tag does not point at the commit " + commit);

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.approval;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.verdict.Tier;
 import java.time.Instant;
 import java.util.Optional;
@@ -20,8 +21,7 @@ public record StagingSkip(VoteContext poll, Roster roster) {
 
     /** A person's tag is this, followed by their name. */
     public static String ref(ApprovalStatement round) {
-        return "refs/tags/holdpoint/" + round.subject().namespace() + "/"
-                + round.subject().name() + "/skip-staging/r" + round.round() + "/";
+        return RefNames.skipStagingTags(round.subject().id(), round.round());
     }
 
     /** The text that a person signs. The statement's digest binds the plan, its inputs and the settings. */
@@ -30,16 +30,15 @@ public record StagingSkip(VoteContext poll, Roster roster) {
     }
 
     private static String head(ApprovalStatement round) {
-        return "holdpoint skip-staging v1\n\nChange: " + round.subject().namespace() + "/"
-                + round.subject().name() + "\nRound: " + round.round() + "\nStatement-SHA256: "
-                + round.digest().hex() + "\nReason: ";
+        return "holdpoint skip-staging v1\n\nChange: " + round.subject().id() + "\nRound: " + round.round()
+                + "\nStatement-SHA256: " + round.digest().hex() + "\nReason: ";
     }
 
     /** Checks all that needs no roster, and returns the signature. */
     public static Parsed<SignatureCheck.Good> signature(ApprovalStatement round, String previewCommit, SignedTag tag) {
         return TagObject.parse(tag.raw()).then(object -> {
             String text = object.message();
-            if (!tag.ref().equals("refs/tags/" + object.tag()) || !tag.ref().startsWith(ref(round))) {
+            if (!tag.ref().equals(RefNames.TAGS + object.tag()) || !tag.ref().startsWith(ref(round))) {
                 return new Parsed.Bad<>("the tag was signed under another name");
             }
             if (!object.object().equals(previewCommit) || !text.startsWith(head(round))) {

@@ -3,6 +3,7 @@ package dev.holdpoint.core.approval;
 import static dev.holdpoint.core.approval.VoteFinding.NextActor.APPROVERS;
 import static dev.holdpoint.core.approval.VoteFinding.NextActor.PLATFORM;
 
+import dev.holdpoint.core.change.RefNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,7 +128,7 @@ final class VoteValidation {
     }
 
     private StepResult pointsAtPreview(TagObject readable) {
-        if (!found.ref().equals("refs/tags/" + readable.tag())) {
+        if (!found.ref().equals(RefNames.TAGS + readable.tag())) {
             return fails(
                     VoteStep.PLACE,
                     "vote-moved",

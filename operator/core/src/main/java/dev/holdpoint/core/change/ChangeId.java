@@ -13,6 +13,11 @@ public record ChangeId(String namespace, String name) {
                 : Optional.empty();
     }
 
+    /** The folder of the review's files on the change's branch, with its last slash. */
+    public String folder() {
+        return ".holdpoint/changes/" + this + "/";
+    }
+
     @Override
     public String toString() {
         return namespace + "/" + name;

@@ -120,8 +120,7 @@ public record StackApply(PlanApproved approved, SettingsDocument settings, Resul
 
     /** As namespace/name. */
     public String change() {
-        return approved.template().subject().namespace() + "/"
-                + approved.template().subject().name();
+        return approved.template().subject().id().toString();
     }
 
     public String commit() {

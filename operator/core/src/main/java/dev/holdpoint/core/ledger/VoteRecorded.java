@@ -70,7 +70,7 @@ public record VoteRecorded(VoteContext poll, String person, Decision decision, S
     static Map<String, String> subject(ApprovalStatement template) {
         ApprovalStatement.Subject subject = template.subject();
         return Map.of(
-                "Change", subject.namespace() + "/" + subject.name(),
+                "Change", subject.id().toString(),
                 "Change-UID", subject.uid(),
                 "Round", Integer.toString(template.round()),
                 "Template-SHA256", template.digest().hex());

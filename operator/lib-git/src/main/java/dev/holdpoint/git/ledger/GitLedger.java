@@ -2,6 +2,7 @@ package dev.holdpoint.git.ledger;
 
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Checkpoint;
@@ -133,7 +134,7 @@ public final class GitLedger implements Ledger {
     }
 
     private Optional<History> push(LedgerBranch.State before, LedgerBranch.State next) {
-        RefMove move = new RefMove(LedgerFolder.BRANCH, before.commit(), next.commit());
+        RefMove move = new RefMove(RefNames.LEDGER, before.commit(), next.commit());
         return switch (repository.push(List.of(move))) {
             case PushResult.LeaseLost lost -> Optional.empty();
             case PushResult.Denied(var ref, var why) ->

@@ -1,11 +1,11 @@
 package dev.holdpoint.git.ledger;
 
 import dev.holdpoint.core.approval.SshPublicKey;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.SignedEntry;
 import dev.holdpoint.ports.LedgerStopped;
@@ -72,13 +72,13 @@ final class LedgerBranch {
     /** Asks the remote before it takes the lock, so that many who read wait for one answer and not for each other's. */
     State read(Optional<Sha256> known) {
         Optional<State> before = proven();
-        Optional<String> commit = remote.fetch().at(LedgerFolder.BRANCH);
+        Optional<String> commit = remote.fetch().at(RefNames.LEDGER);
         return read(known, before, commit);
     }
 
     /** Another thread may have proven a later commit since the refs were fetched; only the remote can tell that from a rollback. */
     State read(Refs fetched, Optional<Sha256> known) {
-        return advance(fetched.at(LedgerFolder.BRANCH))
+        return advance(fetched.at(RefNames.LEDGER))
                 .filter(state -> known.map(state.history()::contains).orElse(true))
                 .orElseGet(() -> read(known));
     }

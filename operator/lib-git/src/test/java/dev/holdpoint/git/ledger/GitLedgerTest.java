@@ -3,6 +3,7 @@ package dev.holdpoint.git.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Entry;
@@ -82,7 +83,7 @@ class GitLedgerTest {
     @Test
     void the_branch_says_what_it_is() {
         founded();
-        assertThat(remote.open().file(remote.refs.get(LedgerFolder.BRANCH), "README.md"))
+        assertThat(remote.open().file(remote.refs.get(RefNames.LEDGER), "README.md"))
                 .isPresent();
     }
 
@@ -133,11 +134,11 @@ class GitLedgerTest {
     @Test
     void an_entry_that_cannot_follow_is_never_pushed() {
         History before = founded();
-        String commit = remote.refs.get(LedgerFolder.BRANCH);
+        String commit = remote.refs.get(RefNames.LEDGER);
         assertThatThrownBy(() -> ledger.append(before, Ledger.Draft.of(Shop.NOW, shop.approved(1, 1, "ada"))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("ada");
-        assertThat(remote.refs).containsEntry(LedgerFolder.BRANCH, commit);
+        assertThat(remote.refs).containsEntry(RefNames.LEDGER, commit);
         assertThat(ledger.append(before, Ledger.Draft.of(Shop.NOW, shop.vote("ada", "approve", 1))))
                 .isPresent();
     }
@@ -157,11 +158,11 @@ class GitLedgerTest {
         String older = "";
         History history = ledger.read(Optional.empty());
         for (Fact fact : shop.founding().subList(0, 3)) {
-            older = remote.refs.getOrDefault(LedgerFolder.BRANCH, "");
+            older = remote.refs.getOrDefault(RefNames.LEDGER, "");
             history = ledger.append(history, Ledger.Draft.of(Shop.NOW, fact)).orElseThrow();
         }
         Sha256 head = history.head();
-        remote.refs.put(LedgerFolder.BRANCH, older);
+        remote.refs.put(RefNames.LEDGER, older);
         // The process that saw the newer commit, and a fresh one that only has the cluster's memory.
         assertThatThrownBy(() -> ledger.read(Optional.empty()))
                 .isInstanceOf(Stalled.class)
@@ -170,7 +171,7 @@ class GitLedgerTest {
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("cut or rolled back");
         assertThat(reader().read(Optional.empty()).number()).isEqualTo(2);
-        remote.refs.remove(LedgerFolder.BRANCH);
+        remote.refs.remove(RefNames.LEDGER);
         assertThatThrownBy(() -> ledger.read(Optional.empty()))
                 .isInstanceOf(Stalled.class)
                 .hasMessageContaining("is gone");
@@ -213,7 +214,7 @@ class GitLedgerTest {
         founded();
         GitLedgerReader knows = reader();
         knows.read(Optional.empty());
-        String honest = remote.refs.get(LedgerFolder.BRANCH);
+        String honest = remote.refs.get(RefNames.LEDGER);
         List<UnaryOperator<SortedMap<String, TreeEntry>>> attacks = List.of(
                 tree -> {
                     tree.put("entries/x", new TreeEntry("entries/x", TreeEntry.REGULAR, new byte[0]));
@@ -237,16 +238,16 @@ class GitLedgerTest {
             rewrite(attack);
             assertThatThrownBy(() -> reader().read(Optional.empty())).isInstanceOf(Stalled.class);
             assertThatThrownBy(() -> knows.read(Optional.empty())).isInstanceOf(Stalled.class);
-            remote.refs.put(LedgerFolder.BRANCH, honest);
+            remote.refs.put(RefNames.LEDGER, honest);
         }
         assertThat(knows.read(Optional.empty()).number()).isEqualTo(3);
     }
 
     private void rewrite(UnaryOperator<SortedMap<String, TreeEntry>> change) {
-        String now = remote.refs.get(LedgerFolder.BRANCH);
+        String now = remote.refs.get(RefNames.LEDGER);
         SortedMap<String, TreeEntry> tree =
                 change.apply(new TreeMap<>(remote.commits.get(now).tree()));
-        remote.refs.put(LedgerFolder.BRANCH, remote.put(List.of(now), tree));
+        remote.refs.put(RefNames.LEDGER, remote.put(List.of(now), tree));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.holdpoint.git.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Chain;
@@ -79,7 +80,7 @@ class LedgerCheckpointsTest {
     }
 
     private String tip() {
-        return remote.refs.get(LedgerFolder.BRANCH);
+        return remote.refs.get(RefNames.LEDGER);
     }
 
     private SortedMap<String, TreeEntry> tree(String commit) {
@@ -87,7 +88,7 @@ class LedgerCheckpointsTest {
     }
 
     private void push(SortedMap<String, TreeEntry> tree) {
-        remote.refs.put(LedgerFolder.BRANCH, remote.put(List.of(tip()), tree));
+        remote.refs.put(RefNames.LEDGER, remote.put(List.of(tip()), tree));
     }
 
     /** Replaces the branch's files with a checkpoint of this history, whatever the branch has. */
@@ -150,7 +151,7 @@ class LedgerCheckpointsTest {
         push(tree(earlier));
         refuses(running, Optional.empty(), "is invalid");
         refuses(reader(), rejected, "rolled back");
-        remote.refs.put(LedgerFolder.BRANCH, earlier);
+        remote.refs.put(RefNames.LEDGER, earlier);
         refuses(running, Optional.empty(), "rewritten");
         refuses(reader(), rejected, "rolled back");
     }
@@ -160,7 +161,7 @@ class LedgerCheckpointsTest {
         String earlier = tip();
         Optional<Sha256> rejected =
                 Optional.of(append(shop.vote("ada", "reject", 1)).head());
-        remote.refs.put(LedgerFolder.BRANCH, earlier);
+        remote.refs.put(RefNames.LEDGER, earlier);
         attestor = new GitLedger(remote.open(), shop.root(), shop.key("attestor"));
         checkpoint();
         checkpoint();
@@ -224,7 +225,7 @@ class LedgerCheckpointsTest {
         forge(
                 attestor.read(
                         new Refs(new TreeMap<>(Map.of(
-                                LedgerFolder.BRANCH,
+                                RefNames.LEDGER,
                                 remote.commits.get(tip()).parents().getFirst()))),
                         Optional.empty()),
                 "attestor");

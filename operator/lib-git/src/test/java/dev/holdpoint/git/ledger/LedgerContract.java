@@ -3,9 +3,9 @@ package dev.holdpoint.git.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.ports.Ledger;
@@ -72,15 +72,15 @@ interface LedgerContract {
     default void a_push_repeated_finds_the_first_and_any_other_is_lost() {
         founded();
         Repository repository = remote().open();
-        Optional<String> before = repository.fetch().at(LedgerFolder.BRANCH);
+        Optional<String> before = repository.fetch().at(RefNames.LEDGER);
         History after = append(attestor(), vote("approve"));
         assertThat(after.number()).isPositive();
-        Optional<String> now = repository.fetch().at(LedgerFolder.BRANCH);
+        Optional<String> now = repository.fetch().at(RefNames.LEDGER);
 
-        RefMove same = new RefMove(LedgerFolder.BRANCH, before, now);
+        RefMove same = new RefMove(RefNames.LEDGER, before, now);
         assertThat(repository.push(List.of(same))).isEqualTo(new PushResult.Done());
-        RefMove back = new RefMove(LedgerFolder.BRANCH, Optional.empty(), before);
-        assertThat(repository.push(List.of(back))).isEqualTo(new PushResult.LeaseLost(LedgerFolder.BRANCH));
+        RefMove back = new RefMove(RefNames.LEDGER, Optional.empty(), before);
+        assertThat(repository.push(List.of(back))).isEqualTo(new PushResult.LeaseLost(RefNames.LEDGER));
         assertThat(remote().branch()).isEqualTo(now);
     }
 

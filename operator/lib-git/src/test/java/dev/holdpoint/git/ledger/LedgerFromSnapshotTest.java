@@ -3,10 +3,10 @@ package dev.holdpoint.git.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
@@ -68,10 +68,10 @@ class LedgerFromSnapshotTest {
 
     @Test
     void a_ledger_that_was_cut_is_one_and_is_never_covered_up() {
-        String before = remote.refs.get(LedgerFolder.BRANCH);
+        String before = remote.refs.get(RefNames.LEDGER);
         Optional<Sha256> head = append(List.of(shop.vote("ada", "approve", 1)));
         reader.read(snapshot, head);
-        remote.refs.put(LedgerFolder.BRANCH, before);
+        remote.refs.put(RefNames.LEDGER, before);
 
         assertThatThrownBy(() -> reader.read(snapshot, Optional.empty()))
                 .isInstanceOf(Stalled.class)

@@ -1,6 +1,6 @@
 package dev.holdpoint.git.ledger;
 
-import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
@@ -30,14 +30,13 @@ class LedgerInMemoryTest implements LedgerContract {
 
         @Override
         public Optional<String> branch() {
-            return Optional.ofNullable(server.refs.get(LedgerFolder.BRANCH));
+            return Optional.ofNullable(server.refs.get(RefNames.LEDGER));
         }
 
         @Override
         public void move(Optional<String> to) {
             to.ifPresentOrElse(
-                    commit -> server.refs.put(LedgerFolder.BRANCH, commit),
-                    () -> server.refs.remove(LedgerFolder.BRANCH));
+                    commit -> server.refs.put(RefNames.LEDGER, commit), () -> server.refs.remove(RefNames.LEDGER));
         }
     }
 }

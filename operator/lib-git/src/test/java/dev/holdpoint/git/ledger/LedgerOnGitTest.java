@@ -1,6 +1,6 @@
 package dev.holdpoint.git.ledger;
 
-import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.testing.GitShop;
@@ -49,17 +49,16 @@ class LedgerOnGitTest implements LedgerContract {
 
         @Override
         public Optional<String> branch() {
-            String refs =
-                    Processes.must(git.server, "git", "for-each-ref", "--format=%(objectname)", LedgerFolder.BRANCH);
+            String refs = Processes.must(git.server, "git", "for-each-ref", "--format=%(objectname)", RefNames.LEDGER);
             return Optional.of(refs.strip()).filter(commit -> !commit.isEmpty());
         }
 
         @Override
         public void move(Optional<String> to) {
             if (to.isPresent()) {
-                Processes.must(git.server, "git", "update-ref", LedgerFolder.BRANCH, to.get());
+                Processes.must(git.server, "git", "update-ref", RefNames.LEDGER, to.get());
             } else {
-                Processes.must(git.server, "git", "update-ref", "-d", LedgerFolder.BRANCH);
+                Processes.must(git.server, "git", "update-ref", "-d", RefNames.LEDGER);
             }
         }
     }

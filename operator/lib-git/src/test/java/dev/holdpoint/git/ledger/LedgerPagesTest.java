@@ -3,6 +3,7 @@ package dev.holdpoint.git.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
@@ -60,7 +61,7 @@ class LedgerPagesTest {
     }
 
     private String commit() {
-        return remote.refs.get(LedgerFolder.BRANCH);
+        return remote.refs.get(RefNames.LEDGER);
     }
 
     private List<String> files(int most, Optional<String> before) {
@@ -101,7 +102,7 @@ class LedgerPagesTest {
             tree.put(path, new TreeEntry(path, TreeEntry.REGULAR, new byte[0]));
         }
         tree.remove(LedgerFolder.README);
-        remote.refs.put(LedgerFolder.BRANCH, remote.put(List.of(commit()), tree));
+        remote.refs.put(RefNames.LEDGER, remote.put(List.of(commit()), tree));
 
         assertThatThrownBy(() -> files(10, Optional.empty()))
                 .isInstanceOf(Stalled.class)

@@ -1,6 +1,7 @@
 package dev.holdpoint.kubernetes.runs;
 
 import dev.holdpoint.api.RunLimits;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.RunEndpoint;
 import dev.holdpoint.ports.RunKind;
@@ -177,7 +178,7 @@ final class RunJob {
 
     /** In the words of its annotation. */
     static String change(RunRequest order) {
-        return order.change().namespace + "/" + order.change().name;
+        return ChangeIds.of(order.change()).toString();
     }
 
     private Map<String, String> annotations(RunRequest order) {

@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.Cipher;
@@ -125,7 +126,7 @@ public final class StateClient implements AutoCloseable {
     /** Empty when there is none of this name. */
     public Optional<InfrastructureChange> change(String namespace, String name) {
         return Optional.ofNullable(KubeFailure.of(
-                "read the change " + namespace + "/" + name,
+                "read the change " + new ChangeId(namespace, name),
                 () -> client.resources(InfrastructureChange.class)
                         .inNamespace(namespace)
                         .withName(name)

@@ -100,7 +100,7 @@ public final class BaseDifferences {
         ApprovalStatement.Subject subject = approved.template().subject();
         return new BaseDifference.Lost(
                 UnappliedCommits.abbreviate(subject.changeCommit()),
-                Optional.of(subject.namespace() + "/" + subject.name()),
+                Optional.of(subject.id().toString()),
                 approved.effects().orElse(OrderEffects.NONE));
     }
 

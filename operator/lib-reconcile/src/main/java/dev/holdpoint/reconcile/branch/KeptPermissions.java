@@ -1,10 +1,9 @@
 package dev.holdpoint.reconcile.branch;
 
 import dev.holdpoint.core.approval.PlanAllowance;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.verdict.input.Edition;
 import dev.holdpoint.ports.RefMove;
-import dev.holdpoint.ports.Repository;
-import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.EffectivePolicies;
 import java.time.Instant;
@@ -28,19 +27,14 @@ public final class KeptPermissions {
         Stream<String> tagged = context.repository().tags(context.refs(), current.allRefs()).stream()
                 .flatMap(tag -> current.commitAllowedBy(tag, now).stream());
         Optional<String> commented = context.refs()
-                .at(ref(context))
-                .filter(any -> !context.refs().unread().containsKey(ref(context)));
+                .at(RefNames.allowed(context.id()))
+                .filter(any -> !context.refs().unread().containsKey(RefNames.allowed(context.id())));
         Stream<PlanAllowance> earlier = Stream.concat(tagged, commented.stream())
                 .distinct()
                 .filter(commit -> !commit.equals(current.commit())
                         && standing.capabilities().areAsIn(context, standing, commit))
                 .map(current::forCommit);
         return Stream.concat(Stream.of(current), earlier).toList();
-    }
-
-    /** Keeps the commit that a comment allowed in Git, as a tag does for its own. The ref itself allows nothing. */
-    public static String ref(ChangeContext context) {
-        return Repository.HELD + "_allowed/" + ChangeMessage.place(context.change());
     }
 
     /** The move that puts that commit on {@link #ref}, while the change's own ref still has it. */
@@ -53,7 +47,10 @@ public final class KeptPermissions {
                                 .at(context.changeRefName())
                                 .filter(head -> context.repository().contains(head, commit))
                                 .isPresent())
-                .map(commit -> new RefMove(ref(context), context.refs().at(ref(context)), Optional.of(commit)));
+                .map(commit -> new RefMove(
+                        RefNames.allowed(context.id()),
+                        context.refs().at(RefNames.allowed(context.id())),
+                        Optional.of(commit)));
     }
 
     private static boolean areKept(ChangeContext context) {

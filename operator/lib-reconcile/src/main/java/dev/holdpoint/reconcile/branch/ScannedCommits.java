@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile.branch;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.scan.ScanFinding;
@@ -12,7 +13,6 @@ import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.ChangeDiff;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
-import dev.holdpoint.reconcile.modules.ModuleStore;
 import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.scan.StaticScan;
@@ -116,7 +116,7 @@ final class ScannedCommits {
                 ? List.of()
                 : List.of(
                         context.modules().commit().map(commit -> unsigned(context, commit)),
-                        context.refs().at(ModuleStore.REF),
+                        context.refs().at(RefNames.MODULE_DOWNLOADS),
                         context.refs().at(context.baseRef()),
                         AppliedCommit.of(context, context.stack()));
     }

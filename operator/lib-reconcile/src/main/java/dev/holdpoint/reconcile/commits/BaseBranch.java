@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.EditScope;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Stalled;
@@ -15,7 +16,6 @@ import java.util.List;
  * @param scope the folders that the change may edit
  */
 public record BaseBranch(String branch, String base, EditScope scope) {
-    private static final String HEADS = "refs/heads/";
 
     /** Checks the settings' own words. */
     public BaseBranch {
@@ -44,7 +44,7 @@ public record BaseBranch(String branch, String base, EditScope scope) {
      * @throws Stalled when the remote has no such branch
      */
     public static BaseBranch head(String branch, Refs refs, String stackPath) {
-        String head = refs.at(HEADS + branch)
+        String head = refs.at(RefNames.HEADS + branch)
                 .orElseThrow(() -> new Stalled("The remote has no branch " + branch
                         + ". Correct spec.baseBranch of the ChangeRepository, or push that branch."));
         return new BaseBranch(branch, head, stackPath);
@@ -52,6 +52,6 @@ public record BaseBranch(String branch, String base, EditScope scope) {
 
     /** Full name of the base branch. */
     public String ref() {
-        return HEADS + branch;
+        return RefNames.HEADS + branch;
     }
 }

@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.text.ForgeReferences;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.review.text.CredentialFormats;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ public final class ChangeMessage {
     private ChangeMessage() {}
 
     static String of(InfrastructureChange change) {
-        return "Change " + place(change) + ": " + title(change)
+        return "Change " + ChangeIds.of(change) + ": " + title(change)
                 + "\n\nClaimed by the requester:\n\n> "
                 + claim(CredentialFormats.masked(change.getSpec().title), WORDS) + "\n>\n"
                 + CredentialFormats.masked(change.getSpec().reasoning)
@@ -47,7 +48,7 @@ public final class ChangeMessage {
     /** Whether a raw commit claims to be the one with this change's edits. */
     public static boolean isOf(InfrastructureChange change, byte[] commit) {
         String text = new String(commit, StandardCharsets.UTF_8);
-        return text.contains("Change " + place(change) + ": ") && text.contains("\n\n" + identity(change));
+        return text.contains("Change " + ChangeIds.of(change) + ": ") && text.contains("\n\n" + identity(change));
     }
 
     static String merge(InfrastructureChange change, Map<String, String> trailers) {
@@ -64,13 +65,8 @@ public final class ChangeMessage {
         return claim(CredentialFormats.masked(change.getSpec().title), TITLE);
     }
 
-    /** The change's namespace and name. */
-    public static String place(InfrastructureChange change) {
-        return change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
-    }
-
     private static String identity(InfrastructureChange change) {
-        return CHANGE + ": " + place(change) + "\n" + UID + ": "
+        return CHANGE + ": " + ChangeIds.of(change) + "\n" + UID + ": "
                 + change.getMetadata().getUid()
                 + switch (ChangeOperation.of(change)) {
                     case ChangeOperation.Apply() -> "";

@@ -35,7 +35,7 @@ public final class PreviewCommit {
         PullRequestSource pull = change.source.pullRequest;
         PreviewOrigin origin = new PreviewOrigin(
                 change.stacks.getFirst(), pull == null ? changeCommit : pull.commit, subject.target());
-        String message = "Review of " + subject.namespace() + "/" + subject.name() + ", round "
+        String message = "Review of " + subject.id() + ", round "
                 + preview.template().round() + "\n\nHoldpoint-Change-UID: " + subject.uid()
                 + "\nHoldpoint-Plan-SHA256: "
                 + preview.template().pins().plan().hex() + "\n" + origin.trailers();

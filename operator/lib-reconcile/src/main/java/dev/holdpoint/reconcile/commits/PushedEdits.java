@@ -4,7 +4,9 @@ import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.change.EditFinding;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.Requested;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.UntrustedRef;
@@ -20,7 +22,6 @@ import java.util.stream.Stream;
 
 /** Reads the edits that an agent pushed, by comparing its branch with the merge base. */
 final class PushedEdits {
-    static final String AGENTS = "refs/heads/agents/";
     /** Most files; people cannot review more. */
     private static final int MAX_EDITS = 1_000;
 
@@ -71,12 +72,12 @@ final class PushedEdits {
 
     /** Reachable from a branch of agents at the remote now: what only an old cache still holds does not count. */
     private UntrustedRef find(GitSource asked) {
-        if (asked.ref != null && !asked.ref.startsWith(AGENTS)) {
+        if (asked.ref != null && !asked.ref.startsWith(RefNames.AGENTS)) {
             return new UntrustedRef.Missing("no branch under agents/ holds it");
         }
         return asked.commit == null
                 ? repository.bring(refs, asked.ref)
-                : repository.holding(refs, asked.ref == null ? AGENTS : asked.ref, asked.commit);
+                : repository.holding(refs, asked.ref == null ? RefNames.AGENTS : asked.ref, asked.commit);
     }
 
     /** The edits of a pull request's commit in the listed files. Its pushers are returned among the authors. */
@@ -101,8 +102,8 @@ final class PushedEdits {
     /** A split change's commit reaches its pull request only once it may be planned. */
     private UntrustedRef find(PullRequestSource pull) {
         Stream<String> ofParent = Stream.ofNullable(pull.parent)
-                .map(parent -> parent.namespace + "/" + parent.name)
-                .flatMap(name -> Stream.of(Repository.HELD + name, "refs/heads/holdpoint/" + name));
+                .map(ChangeIds::of)
+                .flatMap(id -> Stream.of(RefNames.held(id), RefNames.branchRef(id)));
         return ofParent.sorted(Comparator.comparing(ref -> refs.at(ref).isEmpty()))
                 .map(ref -> repository.holding(refs, ref, pull.commit))
                 .filter(UntrustedRef.Here.class::isInstance)

@@ -3,9 +3,9 @@ package dev.holdpoint.reconcile.context;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.RefMove;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import java.time.Instant;
@@ -75,7 +75,7 @@ public final class AllowedCommit {
     }
 
     private static String ref(ChangeContext context) {
-        return Repository.HELD + "_baselines/" + context.stack();
+        return RefNames.baseline(context.stack());
     }
 
     /** The message up to the person's name. It names the stack and its last order, so that a record counts neither for another stack nor after a time of enforcing or a restore of the forge. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.context;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerGap;
@@ -49,7 +50,7 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, O
                                 new AppliedCommit(
                                         it.appliedCommit().orElse("0".repeat(40)),
                                         it.mergeCommit(),
-                                        refs.at(Repository.APPLIED))));
+                                        refs.at(RefNames.APPLIED))));
             } else if (entry.fact() instanceof ChangeEnded ended
                     && history.isFullApply(ended)
                     && ended.restoredFrom().isEmpty()) {
@@ -60,7 +61,7 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, O
                                 new AppliedCommit(
                                         approved.template().subject().changeCommit(),
                                         ended.mergeCommit(),
-                                        refs.at(Repository.APPLIED))));
+                                        refs.at(RefNames.APPLIED))));
             }
         }
         return last;
@@ -68,7 +69,7 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, O
 
     /** Whether every role can read an applied commit. Any other commit may be in one role's cache only. */
     public static boolean isKept(ChangeContext context, String changeCommit) {
-        return Stream.of(context.baseRef(), Repository.APPLIED)
+        return Stream.of(context.baseRef(), RefNames.APPLIED)
                 .flatMap(ref -> context.refs().at(ref).stream())
                 .anyMatch(head -> context.repository().contains(head, changeCommit));
     }

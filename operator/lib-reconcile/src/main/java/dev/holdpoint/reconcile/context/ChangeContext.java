@@ -11,6 +11,8 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.core.approval.SshPublicKey;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
@@ -23,6 +25,7 @@ import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.verdict.input.EarlierOrders;
 import dev.holdpoint.core.verdict.input.OrderEffects;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
@@ -148,16 +151,18 @@ public record ChangeContext(
         return path == null ? "" : path;
     }
 
+    public ChangeId id() {
+        return ChangeIds.of(change);
+    }
+
     /** The change's own branch. */
     public String branchRef() {
-        return "refs/heads/holdpoint/" + change.getMetadata().getNamespace() + "/"
-                + change.getMetadata().getName();
+        return RefNames.branchRef(id());
     }
 
     /** Has the change commit while it may be on no branch. */
     public String heldRef() {
-        return Repository.HELD + change.getMetadata().getNamespace() + "/"
-                + change.getMetadata().getName();
+        return RefNames.held(id());
     }
 
     /** The ref that has the change commit now; its branch if there is none. */
@@ -186,8 +191,7 @@ public record ChangeContext(
 
     /** Below this stand all votes on the change, of every round. */
     public String tagPrefix() {
-        return "refs/tags/holdpoint/" + change.getMetadata().getNamespace() + "/"
-                + change.getMetadata().getName() + "/";
+        return RefNames.tags(id());
     }
 
     /**
@@ -221,7 +225,10 @@ public record ChangeContext(
                         plan.getSpec().round,
                         Objects.requireNonNullElse(plan.getSpec().serial, 0L),
                         apply -> spec.source.pullRequest == null
-                                ? apply.change().equals(change.getMetadata().getNamespace() + "/" + spec.supersedes)
+                                ? apply.change()
+                                        .equals(new ChangeId(
+                                                        change.getMetadata().getNamespace(), spec.supersedes)
+                                                .toString())
                                 : apply.approved()
                                         .summed(OrderEffects.Kind.PULL_REQUEST)
                                         .contains(spec.source.pullRequest.number.toString()));
@@ -281,6 +288,6 @@ public record ChangeContext(
 
     /** The branch into which changes are merged. */
     public String baseRef() {
-        return "refs/heads/" + settings.repository().getSpec().baseBranch;
+        return RefNames.HEADS + settings.repository().getSpec().baseBranch;
     }
 }

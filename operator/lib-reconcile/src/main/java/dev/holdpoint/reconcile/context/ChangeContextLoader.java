@@ -5,14 +5,15 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.LedgerReader;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.settings.SettingsVerifier;
 import java.util.Optional;
@@ -120,7 +121,7 @@ public final class ChangeContextLoader {
 
     private static boolean mayLackCommits(InfrastructureChange change, Refs refs) {
         Phase phase = ChangeGroup.phase(change);
-        Optional<String> branch = refs.at("refs/heads/" + RoundDerivation.branch(change));
+        Optional<String> branch = refs.at(RefNames.branchRef(ChangeIds.of(change)));
         if (phase == Phase.Pending) {
             // A new change's source may have been pushed a moment ago. The intake has fetched that of a pull request.
             return branch.isEmpty() && change.getSpec().source.pullRequest == null;

@@ -3,11 +3,12 @@ package dev.holdpoint.reconcile.context;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LineStatus;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.LinePlace;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
-import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.review.text.ChangeProgress;
 import java.time.Clock;
 import java.time.Instant;
@@ -24,7 +25,7 @@ public record StackLine(Changes changes, Clock clock) {
         Optional<ChangeStatus> status = Optional.ofNullable(change.getStatus());
         Optional<LineStatus> line = status.map(it -> it.line);
         return new LinePlace(
-                ChangeMessage.place(change),
+                ChangeIds.of(change).toString(),
                 Phases.stage(ChangeGroup.phase(change)),
                 ChangeProgress.of(change).actor().orElse(Actor.HOLDPOINT),
                 line.map(it -> it.since).map(Instant::parse),
@@ -44,7 +45,8 @@ public record StackLine(Changes changes, Clock clock) {
                                 other.getMetadata().getName())
                         .filter(isAhead)
                         .isPresent())
-                .map(ChangeMessage::place)
+                .map(ChangeIds::of)
+                .map(ChangeId::toString)
                 .findFirst();
     }
 

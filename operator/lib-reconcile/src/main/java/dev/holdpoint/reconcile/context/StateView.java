@@ -11,6 +11,7 @@ import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.review.derive.SettingsInForce;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,8 +43,7 @@ public final class StateView {
 
     /** Whether the stack still has the lock or the unmerged order of this change. */
     public boolean waitsFor(InfrastructureChange change) {
-        String name =
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        String name = ChangeIds.of(change).toString();
         ChangeStatus said = change.getStatus();
         Long order = said == null || said.approval == null ? null : said.approval.order;
         return lock().filter(lock -> name.equals(lock.change)).isPresent()

@@ -3,11 +3,11 @@ package dev.holdpoint.reconcile.edits;
 import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.flow.Objection;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.CreationOrder;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Withdrawals;
-import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -86,8 +86,8 @@ public final class DraftChecks {
 
     private static String draftName(InfrastructureChange change) {
         return ParentChanges.of(change)
-                .map(parent -> parent.namespace + "/" + parent.name)
-                .orElseGet(() -> ChangeMessage.place(change));
+                .map(parent -> ChangeIds.of(parent).toString())
+                .orElseGet(() -> ChangeIds.of(change).toString());
     }
 
     private static boolean supersedes(InfrastructureChange newer, InfrastructureChange older) {

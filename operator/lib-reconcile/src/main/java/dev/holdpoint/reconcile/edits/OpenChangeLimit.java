@@ -5,13 +5,14 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.intake.Requester;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.CreationOrder;
 import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import java.util.HashSet;
@@ -68,7 +69,7 @@ public final class OpenChangeLimit {
         });
         ahead.remove(proposal(change));
         if (change.getSpec().supersedes != null) {
-            ahead.remove(change.getMetadata().getNamespace() + "/" + change.getSpec().supersedes);
+            ahead.remove(new ChangeId(change.getMetadata().getNamespace(), change.getSpec().supersedes).toString());
         }
         return ahead.size() < most;
     }
@@ -82,6 +83,6 @@ public final class OpenChangeLimit {
     /** The changes of one pull request count once. */
     private static String proposal(InfrastructureChange change) {
         PullRequestSource pull = change.getSpec().source.pullRequest;
-        return pull == null ? ChangeMessage.place(change) : "#" + pull.number;
+        return pull == null ? ChangeIds.of(change).toString() : "#" + pull.number;
     }
 }

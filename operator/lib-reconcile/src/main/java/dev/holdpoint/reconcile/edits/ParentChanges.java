@@ -7,6 +7,7 @@ import dev.holdpoint.api.ParentChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.Changes;
@@ -98,7 +99,7 @@ public final class ParentChanges {
         if (claimed == null) {
             return Optional.empty();
         }
-        String name = "the change " + claimed.namespace + "/" + claimed.name;
+        String name = "the change " + ChangeIds.of(claimed);
         Optional<InfrastructureChange> parent = changes.find(claimed.namespace, claimed.name)
                 .filter(it -> it.getMetadata().getUid().equals(claimed.uid))
                 .filter(it -> ChangeGroup.phase(it) == Phase.Planning

@@ -32,7 +32,7 @@ public final class PlaceholderCommit {
                         PreviewCommit.OPERATOR,
                         Instant.parse(context.change().getMetadata().getCreationTimestamp()),
                         "Wait for edits that may be planned\n\nSee Holdpoint's comment. [skip ci]\n\n"
-                                + ChangeMessage.CHANGE + ": " + ChangeMessage.place(context.change()) + "\n"
+                                + ChangeMessage.CHANGE + ": " + context.id() + "\n"
                                 + TRAILER + ": " + context.uid() + "\n"
                                 + ChangeMessage.BRANCH + ": " + branch + "\n",
                         Optional.of(operator)));

@@ -7,6 +7,7 @@ import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
@@ -49,8 +50,8 @@ public final class PullRequestAuthors {
 
     /** The changes of one of Holdpoint's branches, as namespace/name. The branch is named after the first, and its commits name the revisions. */
     public static Set<String> changesOn(Repository repository, String base, String branch, String head) {
-        Set<String> changes = new HashSet<>(
-                Set.of(branch.replaceFirst("^holdpoint/(_pr/)?", "").replaceFirst("_.*", "")));
+        Set<String> changes = new HashSet<>();
+        RefNames.changeOfBranch(branch).ifPresent(first -> changes.add(first.toString()));
         new PullRequestCommits(repository, base)
                 .own(head)
                 .forEach(
@@ -63,14 +64,13 @@ public final class PullRequestAuthors {
         PullRequestSource pull = context.change().getSpec().source.pullRequest;
         Set<String> authors = new HashSet<>();
         ParentChanges.of(context.change()).map(ParentChanges::authors).ifPresent(authors::addAll);
-        if (pull == null || pull.branch == null || pull.parent != null || !pull.branch.startsWith("holdpoint/")) {
+        if (pull == null || pull.branch == null || pull.parent != null || !RefNames.isOwn(pull.branch)) {
             return authors;
         }
         Set<String> changes = changesOn(context.repository(), base, pull.branch, pull.commit);
         for (Proven entry : context.history().proven()) {
             entry.poll()
-                    .filter(it -> changes.contains(it.template().subject().namespace() + "/"
-                            + it.template().subject().name()))
+                    .filter(it -> changes.contains(it.template().subject().id().toString()))
                     .map(VoteContext::origin)
                     .ifPresent(origin -> {
                         authors.add(origin.requester());

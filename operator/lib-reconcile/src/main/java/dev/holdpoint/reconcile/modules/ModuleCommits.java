@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile.modules;
 
 import dev.holdpoint.api.ModuleSpec;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
@@ -21,8 +22,7 @@ public final class ModuleCommits {
     /** @throws Stalled when no branch holds the commit: a role that starts tomorrow would not find it */
     public static List<TreeEntry> files(ChangeContext context, ModuleSpec module) {
         Repository repository = context.repository();
-        Set<String> heads = Stream.concat(
-                        Stream.of(context.baseRef()), context.refs().below(Repository.MODULES).stream())
+        Set<String> heads = Stream.concat(Stream.of(context.baseRef()), context.refs().below(RefNames.MODULES).stream())
                 .filter(ref -> !context.refs().unread().containsKey(ref))
                 .flatMap(ref -> context.refs().at(ref).stream())
                 .collect(Collectors.toSet());
@@ -31,7 +31,7 @@ public final class ModuleCommits {
         if (!held) {
             throw new Stalled("the stack " + context.stack() + " lists the module " + module.name + " at the commit "
                     + module.commit + ", which neither the base branch nor one below modules/ holds; push it:"
-                    + " `git push origin " + module.commit + ":" + Repository.MODULES + module.name
+                    + " `git push origin " + module.commit + ":" + RefNames.MODULES + module.name
                     + "`" + skipped(context));
         }
         return repository.tree(module.commit, Objects.requireNonNullElse(module.path, ""));
@@ -40,7 +40,7 @@ public final class ModuleCommits {
     /** The commit may be on a branch that exceeds a size limit. */
     private static String skipped(ChangeContext context) {
         return context.refs().unread().entrySet().stream()
-                .filter(ref -> ref.getKey().startsWith(Repository.MODULES))
+                .filter(ref -> ref.getKey().startsWith(RefNames.MODULES))
                 .map(ref -> ". Not searched: " + ref.getValue())
                 .collect(Collectors.joining());
     }

@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile.modules;
 
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.scan.ModulePackage;
@@ -9,7 +10,6 @@ import dev.holdpoint.core.scan.PackageFiles;
 import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.CommitDraft.FileWrite;
 import dev.holdpoint.ports.RefMove;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -25,8 +25,6 @@ import java.util.stream.Collectors;
  * and it keeps a baseline's modules after their tags have moved. Nobody trusts the branch: readers check the digest.
  */
 public final class ModuleStore {
-    /** The name of a listed module has no dot. */
-    public static final String REF = Repository.MODULES + "holdpoint.downloads";
 
     private ModuleStore() {}
 
@@ -38,11 +36,12 @@ public final class ModuleStore {
     }
 
     private static Optional<String> head(ChangeContext context) {
-        if (context.refs().unread().containsKey(REF)) {
+        if (context.refs().unread().containsKey(RefNames.MODULE_DOWNLOADS)) {
             throw new Stalled("downloaded modules cannot be read: "
-                    + context.refs().unread().get(REF) + "; delete the branch " + REF);
+                    + context.refs().unread().get(RefNames.MODULE_DOWNLOADS) + "; delete the branch "
+                    + RefNames.MODULE_DOWNLOADS);
         }
-        return context.refs().at(REF);
+        return context.refs().at(RefNames.MODULE_DOWNLOADS);
     }
 
     /**
@@ -85,7 +84,9 @@ public final class ModuleStore {
                 "Store downloaded modules\n\n"
                         + missing.stream().map(ModulePin::text).sorted().collect(Collectors.joining("\n")),
                 Optional.of(operator));
-        return Optional.of(
-                new RefMove(REF, head, Optional.of(context.repository().write(draft))));
+        return Optional.of(new RefMove(
+                RefNames.MODULE_DOWNLOADS,
+                head,
+                Optional.of(context.repository().write(draft))));
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.modules;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.ModulePin;
@@ -81,6 +82,6 @@ public final class PinnedModules {
                 .flatMap(it -> it.cached(pin.digest()))
                 .or(() -> ModuleStore.read(context, pin.digest()))
                 .orElseThrow(() -> new Unavailable("the module " + pin.label() + " is neither cached nor on the branch "
-                        + ModuleStore.REF + " with its pinned content"));
+                        + RefNames.MODULE_DOWNLOADS + " with its pinned content"));
     }
 }

@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile.pullrequest;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
@@ -37,7 +38,7 @@ public final class PlanCommit {
                 plans.append(summary(change)).append("\n\n");
             }
             plans.append(quoted(diff, MAX_CHARACTERS / changes.size()));
-            trailers.append(ChangeMessage.CHANGE + ": " + ChangeMessage.place(change) + "\n")
+            trailers.append(ChangeMessage.CHANGE + ": " + ChangeIds.of(change) + "\n")
                     .append(SHOWS + ": " + change.getMetadata().getUid() + " " + status.round + "\n")
                     .append("Holdpoint-Plan-SHA256: " + status.plan.digest + "\n");
         }

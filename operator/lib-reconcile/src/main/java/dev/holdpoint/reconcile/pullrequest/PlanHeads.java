@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.reconcile.Changes;
@@ -125,7 +126,7 @@ public final class PlanHeads {
         PullRequestSource source = change.getSpec().source.pullRequest;
         if (isMaintained(change)
                 || source.advice != null
-                || source.branch.startsWith("holdpoint/")
+                || RefNames.isOwn(source.branch)
                 || plan.effectsSince != null) {
             return false;
         }

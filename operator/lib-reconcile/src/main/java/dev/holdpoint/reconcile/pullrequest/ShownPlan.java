@@ -3,8 +3,8 @@ package dev.holdpoint.reconcile.pullrequest;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Repository;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.Review;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public record ShownPlan(String json, String diff) {
 
     /** Empty if the preview commit is not here. */
     public static Optional<ShownPlan> at(Repository repository, InfrastructureChange change, String preview) {
-        String folder = RoundDerivation.folder(change);
+        String folder = ChangeIds.of(change).folder();
         return Optional.of(preview)
                 .filter(it -> repository.contains(it, it))
                 .flatMap(it -> repository.file(it, folder + "plan.json"))

@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile.round;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -34,8 +35,7 @@ public final class EarlierRevisions {
         String uid = change.getMetadata().getUid();
         Names names = known.get(uid).orElseGet(() -> read(change));
         known.put(uid, names);
-        String name = round.template().subject().namespace() + "/"
-                + round.template().subject().name();
+        String name = round.template().subject().id().toString();
         return names.changes.contains(name) || names.prefixes.stream().anyMatch(name::startsWith);
     }
 
@@ -43,7 +43,7 @@ public final class EarlierRevisions {
         Names names = new Names(new HashSet<>(), new HashSet<>());
         Deque<InfrastructureChange> next = new ArrayDeque<>(List.of(change));
         BiConsumer<String, String> visit = (namespace, name) -> {
-            if (name != null && names.changes.add(namespace + "/" + name)) {
+            if (name != null && names.changes.add(new ChangeId(namespace, name).toString())) {
                 changes.find(namespace, name).ifPresent(next::add);
             }
         };

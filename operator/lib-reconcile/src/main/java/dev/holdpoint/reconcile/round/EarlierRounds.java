@@ -8,6 +8,7 @@ import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.RoundBasis;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.KeepRules;
 import dev.holdpoint.core.ledger.KeptRound;
@@ -196,7 +197,7 @@ public final class EarlierRounds {
     private static List<Dissent> dissent(ChangeContext context, VoteContext earlier, VoteContext current) {
         List<Dissent> found = new ArrayList<>();
         for (int round = round(earlier); round < round(current); round++) {
-            RoundJudge.demandAllRead(context.refs(), LateRejections.prefix(context, round));
+            RoundJudge.demandAllRead(context.refs(), RefNames.voteTags(context.id(), round));
             found.addAll(LateRejections.unrecorded(context, round).values());
         }
         return found;

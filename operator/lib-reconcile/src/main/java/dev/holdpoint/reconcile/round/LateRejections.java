@@ -7,10 +7,10 @@ import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.VoteCheck;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.approval.VoteVerifier;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.VoteRecorded;
-import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -39,20 +39,13 @@ public record LateRejections(ChangeContext context, IntFunction<Optional<VoteCon
     /** A round's tags that may be rejections or withdrawals, and that the ledger lacks. */
     static Map<SignedTag, Dissent> unrecorded(ChangeContext context, int round) {
         Map<SignedTag, Dissent> found = new LinkedHashMap<>();
-        for (SignedTag tag : context.repository().tags(context.refs(), prefix(context, round))) {
+        for (SignedTag tag : context.repository().tags(context.refs(), RefNames.voteTags(context.id(), round))) {
             if (!context.history().recorded(context.uid(), round).votes().contains(Sha256.of(tag.raw()))) {
-                Dissent.of(
-                                tag,
-                                ChangeMessage.place(context.change()),
-                                context.settings().roster())
+                Dissent.of(tag, context.id().toString(), context.settings().roster())
                         .ifPresent(dissent -> found.put(tag, dissent));
             }
         }
         return found;
-    }
-
-    static String prefix(ChangeContext context, int round) {
-        return context.tagPrefix() + "r" + round + "/";
     }
 
     private Optional<VoteRecorded> entry(SignedTag tag, int round) {

@@ -9,7 +9,6 @@ import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.pullrequest.ShownPlan;
-import dev.holdpoint.review.derive.RoundDerivation;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +27,7 @@ final class PublishedRounds {
             return Optional.empty();
         }
         return context.repository()
-                .file(preview, RoundDerivation.folder(context.change()) + "APPROVE.txt")
+                .file(preview, context.id().folder() + "APPROVE.txt")
                 .flatMap(text -> ApprovalStatement.parse(text).ok())
                 .filter(statement -> statement.subject().uid().equals(context.uid()))
                 .map(statement -> new VoteContext(

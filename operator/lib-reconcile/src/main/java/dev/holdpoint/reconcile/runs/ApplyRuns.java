@@ -191,8 +191,7 @@ public final class ApplyRuns {
 
     /** The stack's lock, if it is held for this change. */
     private static Optional<LockStatus> lock(ChangeContext context) {
-        String name = context.change().getMetadata().getNamespace() + "/"
-                + context.change().getMetadata().getName();
+        String name = context.id().toString();
         return new StateView(context.state()).lock().filter(l -> name.equals(l.change));
     }
 

@@ -2,7 +2,9 @@ package dev.holdpoint.reconcile.watch;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.core.ledger.LedgerFolder;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
@@ -30,8 +32,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChangePoller implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ChangePoller.class);
-    private static final Pattern OWN =
-            Pattern.compile("refs/(?:heads/|tags/)?holdpoint/(?!_baselines/)(?:_pr/)?([^/]+/[^/_]+).*");
 
     /** Limits the load that requested polls cause. */
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
@@ -200,8 +198,7 @@ public final class ChangePoller implements Runnable {
     }
 
     private boolean concerns(InfrastructureChange change) {
-        String name =
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        String name = ChangeIds.of(change).toString();
         boolean concerned = all
                 || change.getSpec().stacks.stream().anyMatch(stacks::contains)
                 || merges.stream().anyMatch(touched -> dependsOn.test(change, touched));
@@ -238,7 +235,7 @@ public final class ChangePoller implements Runnable {
     /** The touched paths, if this ref is the base branch and only gained commits. */
     private static Optional<Set<String>> merge(
             ChangeRepository repository, String ref, Repository git, Refs before, Refs fresh) {
-        if (!ref.equals("refs/heads/" + repository.getSpec().baseBranch)) {
+        if (!ref.equals(RefNames.HEADS + repository.getSpec().baseBranch)) {
             return Optional.empty();
         }
         return before.at(ref)
@@ -249,10 +246,10 @@ public final class ChangePoller implements Runnable {
     }
 
     private static Optional<Set<String>> concerned(String ref, Repository git, Refs before, Refs fresh) {
-        if (ref.equals(Repository.APPLIED)) {
+        if (ref.equals(RefNames.APPLIED)) {
             return Optional.of(Set.of());
         }
-        return ref.equals(LedgerFolder.BRANCH) ? ledger(git, before, fresh) : own(ref).map(Set::of);
+        return ref.equals(RefNames.LEDGER) ? ledger(git, before, fresh) : own(ref).map(Set::of);
     }
 
     private static Set<String> differing(Map<String, String> before, Map<String, String> after) {
@@ -267,8 +264,8 @@ public final class ChangePoller implements Runnable {
     }
 
     private static Optional<Set<String>> ledger(Repository git, Refs before, Refs fresh) {
-        Optional<String> old = before.at(LedgerFolder.BRANCH);
-        Optional<String> now = fresh.at(LedgerFolder.BRANCH);
+        Optional<String> old = before.at(RefNames.LEDGER);
+        Optional<String> now = fresh.at(RefNames.LEDGER);
         return old.isEmpty() || now.isEmpty()
                 ? Optional.empty()
                 : LedgerMoves.concerned(git.ledger(), old.get(), now.get());
@@ -276,6 +273,6 @@ public final class ChangePoller implements Runnable {
 
     /** The change whose branch or tag this is. */
     private static Optional<String> own(String ref) {
-        return Optional.of(OWN.matcher(ref)).filter(Matcher::matches).map(name -> name.group(1));
+        return RefNames.changeConcernedBy(ref).map(ChangeId::toString);
     }
 }

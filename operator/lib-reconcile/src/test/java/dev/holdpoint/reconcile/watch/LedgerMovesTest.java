@@ -2,9 +2,9 @@ package dev.holdpoint.reconcile.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Fact;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.git.JGitRepository;
@@ -42,7 +42,7 @@ class LedgerMovesTest {
     }
 
     private String head() {
-        return repository.fetch().at(LedgerFolder.BRANCH).orElseThrow();
+        return repository.fetch().at(RefNames.LEDGER).orElseThrow();
     }
 
     private Optional<Set<String>> since(String before) {
@@ -83,7 +83,7 @@ class LedgerMovesTest {
     @Test
     void settings_wake_all() {
         assertThat(LedgerMoves.concerned(
-                        repository, git.atServer("rev-list", "--max-parents=0", LedgerFolder.BRANCH), head()))
+                        repository, git.atServer("rev-list", "--max-parents=0", RefNames.LEDGER), head()))
                 .isEmpty();
     }
 

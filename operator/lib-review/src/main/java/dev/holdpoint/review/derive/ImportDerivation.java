@@ -4,6 +4,7 @@ import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.verdict.Finding;
@@ -12,6 +13,7 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.StateHead;
@@ -143,7 +145,7 @@ public final class ImportDerivation {
                         scrub.apply(change.getSpec().title),
                         scrub.apply(change.getSpec().reasoning),
                         sources.requester(),
-                        RoundDerivation.branch(change))
+                        RefNames.branch(ChangeIds.of(change)))
                 .planned(sources.planFile());
     }
 }

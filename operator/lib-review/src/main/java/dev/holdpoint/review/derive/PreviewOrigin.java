@@ -1,5 +1,6 @@
 package dev.holdpoint.review.derive;
 
+import dev.holdpoint.core.change.RefNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ public record PreviewOrigin(String stack, String source, String baseRef) {
     public static Optional<PreviewOrigin> read(byte[] commit) {
         return trailer(commit, STACK, "[-a-z0-9.]+")
                 .flatMap(stack -> trailer(commit, SOURCE, "[0-9a-f]{40}")
-                        .flatMap(source -> trailer(commit, BASE, "refs/heads/[^\\p{Cntrl} :*]+")
+                        .flatMap(source -> trailer(commit, BASE, RefNames.HEADS + "[^\\p{Cntrl} :*]+")
                                 .map(base -> new PreviewOrigin(stack, source, base))));
     }
 

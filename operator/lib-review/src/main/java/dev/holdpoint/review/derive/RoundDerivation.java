@@ -8,6 +8,7 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.apply.Calendar;
 import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
@@ -25,6 +26,7 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.dataloss.CloudIndex;
 import dev.holdpoint.core.verdict.input.ChangeBackground;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.ports.PlanBundle;
 import dev.holdpoint.ports.PlanScopes;
@@ -122,14 +124,12 @@ public final class RoundDerivation {
 
     /** Where the preview lies in the repository. */
     public static String folder(InfrastructureChange change) {
-        return ".holdpoint/changes/" + change.getMetadata().getNamespace() + "/"
-                + change.getMetadata().getName() + "/";
+        return ".holdpoint/changes/" + ChangeIds.of(change) + "/";
     }
 
     /** The branch of a change, as a short name. */
     public static String branch(InfrastructureChange change) {
-        return "holdpoint/" + change.getMetadata().getNamespace() + "/"
-                + change.getMetadata().getName();
+        return "holdpoint/" + ChangeIds.of(change);
     }
 
     /** See {@link Derivation#catalog}. */
@@ -273,8 +273,7 @@ public final class RoundDerivation {
                 .map(Address::configured)
                 .collect(Collectors.toSet());
         return new ChangeBackground(
-                Optional.of(change.getMetadata().getNamespace() + "/"
-                        + change.getMetadata().getName()),
+                Optional.of(ChangeIds.of(change).toString()),
                 ChangeOrigin.of(change).requested(),
                 PlanScopes.of(change.getSpec()),
                 !(ChangeOrigin.of(change) instanceof ChangeOrigin.Base),
@@ -319,7 +318,7 @@ public final class RoundDerivation {
                         change.getMetadata().getName(),
                         change.getMetadata().getUid(),
                         settings.repository().getSpec().url,
-                        "refs/heads/" + settings.repository().getSpec().baseBranch,
+                        RefNames.HEADS + settings.repository().getSpec().baseBranch,
                         sources.changeCommit()),
                 plan.round,
                 tier,

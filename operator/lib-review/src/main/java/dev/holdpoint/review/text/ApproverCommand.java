@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.ports.ChangeIds;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,8 +21,7 @@ public final class ApproverCommand {
         if (status == null) {
             return Optional.empty();
         }
-        String id =
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        String id = ChangeIds.of(change).toString();
         return status.phase == Phase.AwaitingApproval
                 ? Optional.ofNullable(status.plan)
                         .filter(any -> lacksApproval(ChangeProgress.of(status)))

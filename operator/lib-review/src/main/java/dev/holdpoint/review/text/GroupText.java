@@ -333,7 +333,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                 .filter(any -> sections.stream().allMatch(it -> it.open().isPresent() || it.isDeferred()));
         String changes = open().stream()
                 .map(it -> it.statement().subject())
-                .map(subject -> subject.namespace() + "/" + subject.name())
+                .map(subject -> subject.id().toString())
                 .collect(Collectors.joining(" "));
         return CommandText.approve(
                 number.orElse(changes), new CombinedStatement(open()).digest().hex());

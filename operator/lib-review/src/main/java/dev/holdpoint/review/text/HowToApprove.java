@@ -19,7 +19,7 @@ record HowToApprove(Subject subject, Quorum quorum, boolean forgeReviews, boolea
     /** @param preface a paragraph for the top of the section, or nothing */
     String markdown(String preface) {
         int tags = Math.max(quorum.signedTags(), quorum.hardwareTouch() ? 1 : 0);
-        String id = subject.namespace() + "/" + subject.name();
+        String id = subject.id().toString();
         String command = "\n"
                 + MarkdownText.command(subject.plan()
                         .map(plan -> CommandText.approve(id, plan.hex()))

@@ -98,6 +98,6 @@ public record ImportReview(
     }
 
     private String id() {
-        return subject.namespace() + "/" + subject.name();
+        return subject.id().toString();
     }
 }

@@ -5,6 +5,7 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.WaitCause;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.ports.ChangeIds;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +54,7 @@ public record NextCommand(String advice, String command) {
     private static Optional<NextCommand> otherwise(InfrastructureChange change) {
         ChangeProgress progress = ChangeProgress.of(change);
         WaitCause cause = progress.cause();
-        String id =
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        String id = ChangeIds.of(change).toString();
         if (cause.blocker().isPresent()) {
             return Optional.of(new NextCommand(
                     "To see what the blocking change waits for:",

@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.ports.ChangeIds;
 import java.util.Optional;
 
 /** What a person can do about {@code status.obstacle}. The status message has its cause. */
@@ -22,8 +23,7 @@ public final class ObstacleText {
         if (status == null || status.obstacle == null) {
             return Optional.empty();
         }
-        String name =
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        String name = ChangeIds.of(change).toString();
         String unlock = "holdpoint state unlock " + change.getSpec().stacks.getFirst();
         String fence = status.order == null ? "" : " --fence " + status.order.fence;
         String events = "kubectl get events --field-selector type=Warning -n holdpoint-runs-"

@@ -4,8 +4,10 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.NameList;
+import dev.holdpoint.ports.ChangeIds;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -90,13 +92,12 @@ public final class PermissionText {
     }
 
     private static String request(InfrastructureChange change, PermissionStatus permission, String diff, int room) {
-        String id =
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        String id = ChangeIds.of(change).toString();
         String signed = MarkdownText.command(CommandText.allow(id, permission.commit));
         String before = OPENING + capabilities(permission) + "\nRead them in commit " + permission.commit
                 + ". They may also come from the base branch, and then its diff does not show them."
-                + " Holdpoint keeps the commit off its branches, so that no CI runs it. Fetch it with `git fetch origin refs/holdpoint/"
-                + id + "`.\n";
+                + " Holdpoint keeps the commit off its branches, so that no CI runs it. Fetch it with `git fetch origin "
+                + RefNames.held(ChangeIds.of(change)) + "`.\n";
         String after = eligible(permission)
                 + (permission.byComment
                         ? "\nTo allow the plan, comment:\n\n`/holdpoint allow " + permission.commit

@@ -9,6 +9,7 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.text.ForgeReferences;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOrigin;
 import java.util.List;
 import java.util.Objects;
@@ -153,9 +154,8 @@ public final class PullRequestText {
             return start + "mark #" + source.number + " as ready for review.\n";
         }
         String name = source == null
-                ? change.getMetadata().getNamespace() + "/"
-                        + change.getMetadata().getName()
-                : source.parent.namespace + "/" + source.parent.name;
+                ? ChangeIds.of(change).toString()
+                : ChangeIds.of(source.parent).toString();
         return start + "the requester runs:\n\n" + MarkdownText.command(CommandText.ready(name));
     }
 
@@ -208,8 +208,7 @@ public final class PullRequestText {
                 ? ""
                 : "\nMay not approve, as requester, owner, author or pusher: " + names(status.plan.barred) + ".\n";
         return "**" + summary() + "** · change "
-                + MarkdownText.code(change.getMetadata().getNamespace() + "/"
-                        + change.getMetadata().getName())
+                + MarkdownText.code(ChangeIds.of(change).toString())
                 + state.progress()
                         .actor()
                         .map(next -> " · next to act: " + next.word())

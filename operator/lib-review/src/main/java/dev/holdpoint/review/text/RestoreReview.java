@@ -53,7 +53,7 @@ public record RestoreReview(
                 + count(forgotten, "resource") + " forgotten\n\n");
         page.add(
                 (isRefused() ? "**Refused.**" : StateReviewParts.requirement(quorum, word(verdict.tier()))) + " Change "
-                        + MarkdownText.code(subject.namespace() + "/" + subject.name()) + ", round " + subject.round()
+                        + MarkdownText.code(subject.id().toString()) + ", round " + subject.round()
                         + ".\n\nThe restore stores this state under a new serial and changes no infrastructure.\n");
         remarks.stream()
                 .filter(remark -> !SetupLine.shows(remark))

@@ -151,9 +151,8 @@ public final class Review {
                 .ifPresent(summary -> page.add("**" + summary + "**\n\n"));
         page.add(MarkdownText.words(model.place().strip(), 300));
         model.subject()
-                .ifPresent(
-                        subject -> page.add(" Change " + MarkdownText.code(subject.namespace() + "/" + subject.name())
-                                + ", round " + subject.round() + "."));
+                .ifPresent(subject -> page.add(
+                        " Change " + MarkdownText.code(subject.id().toString()) + ", round " + subject.round() + "."));
         page.add("\n").add(model.advice() ? ONLY_ADVICE : "").add(alerts.markdown());
         // At the top, because people approve without scrolling.
         List<String> confirm = ReviewClosing.canBeApproved(model) ? DataLoss.toConfirm(model) : List.of();

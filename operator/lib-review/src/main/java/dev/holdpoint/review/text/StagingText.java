@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StagingState;
 import dev.holdpoint.api.StagingStatus;
+import dev.holdpoint.ports.ChangeIds;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -89,9 +90,7 @@ public final class StagingText {
                 : LimitedPage.details(
                         "Skip staging",
                         "\nTwo approvers each run this in a clone. It asks for a reason, which the ledger records.\n\n"
-                                + MarkdownText.command("holdpoint skip-staging "
-                                        + change.getMetadata().getNamespace() + "/"
-                                        + change.getMetadata().getName()));
+                                + MarkdownText.command("holdpoint skip-staging " + ChangeIds.of(change)));
     }
 
     private static String list(List<String> lines) {

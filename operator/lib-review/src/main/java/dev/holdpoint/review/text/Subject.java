@@ -1,5 +1,6 @@
 package dev.holdpoint.review.text;
 
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.digest.Sha256;
 import java.util.Optional;
 
@@ -31,5 +32,9 @@ public record Subject(
     public Subject planned(byte[] planFile) {
         return new Subject(
                 namespace, name, round, title, reasoning, requester, branch, Optional.of(Sha256.of(planFile)));
+    }
+
+    public ChangeId id() {
+        return new ChangeId(namespace, name);
     }
 }

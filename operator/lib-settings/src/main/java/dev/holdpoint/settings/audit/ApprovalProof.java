@@ -43,8 +43,7 @@ public record ApprovalProof(long entry, String change, int round, String person,
                         vote.person()));
             } else if (proven.fact() instanceof PlanApproved approved) {
                 ApprovalStatement template = approved.template();
-                String change = template.subject().namespace() + "/"
-                        + template.subject().name();
+                String change = template.subject().id().toString();
                 for (String person : approved.ballot().approvers()) {
                     Optional<KeptRound> kept = approved.ballot().keptFor(person);
                     Signer signer = new Signer(

@@ -124,7 +124,7 @@ final class OrderGate implements ApplyGate {
                 .claim(
                         before.context().state(),
                         new StateStore.Claim(
-                                subject.podUid(), order.number(), subject.namespace() + "/" + subject.name()));
+                                subject.podUid(), order.number(), subject.id().toString()));
         if (claimed.isEmpty()) {
             return Optional.of(
                     "order " + order.number() + " cannot be claimed: the lock is held, an earlier order is not"
@@ -219,7 +219,7 @@ final class OrderGate implements ApplyGate {
         return new StateView(state)
                 .lock()
                 .filter(lock -> subject.podUid().equals(lock.holder))
-                .filter(lock -> (subject.namespace() + "/" + subject.name()).equals(lock.change))
+                .filter(lock -> subject.id().toString().equals(lock.change))
                 .isPresent();
     }
 
