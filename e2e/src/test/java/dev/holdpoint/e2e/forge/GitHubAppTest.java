@@ -3,8 +3,8 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.forge.GitHubApp;
-import dev.holdpoint.forge.GitHubCredential;
+import dev.holdpoint.forge.github.GitHubApp;
+import dev.holdpoint.forge.github.GitHubCredential;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.MergeMode;
-import dev.holdpoint.forge.GitLabAudit;
+import dev.holdpoint.forge.gitlab.GitLabAudit;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit;
 import java.io.IOException;

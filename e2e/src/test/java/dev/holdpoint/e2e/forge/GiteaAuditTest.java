@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.forge.ForgeAddress;
-import dev.holdpoint.forge.GiteaAudit;
+import dev.holdpoint.forge.gitea.GiteaAudit;
 import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit.Account;

@@ -5,7 +5,7 @@ import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.forge.ForgeAddress;
-import dev.holdpoint.forge.GiteaForge;
+import dev.holdpoint.forge.gitea.GiteaForge;
 import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.Forge;
 import dev.holdpoint.testing.Processes;

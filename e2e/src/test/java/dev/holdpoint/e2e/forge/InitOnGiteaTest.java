@@ -22,7 +22,7 @@ import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.encryption.PrivateKeys;
 import dev.holdpoint.forge.ForgeAddress;
-import dev.holdpoint.forge.GiteaAudit;
+import dev.holdpoint.forge.gitea.GiteaAudit;
 import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.CommitStyle;
 import dev.holdpoint.ports.ForgeAudit;

@@ -12,7 +12,7 @@ import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.TunnelProxy;
 import dev.holdpoint.e2e.git.ModuleServer;
 import dev.holdpoint.forge.ForgeAddress;
-import dev.holdpoint.forge.GiteaForge;
+import dev.holdpoint.forge.gitea.GiteaForge;
 import dev.holdpoint.ports.OutboundSettings;
 import dev.holdpoint.ports.RunApi.Assignment;
 import dev.holdpoint.ports.RunKind;

@@ -12,7 +12,7 @@ import dev.holdpoint.reconcile.branch.KeptPermissions;
 import dev.holdpoint.reconcile.context.AllowedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.OnBase;
-import dev.holdpoint.review.text.CredentialFormats;
+import dev.holdpoint.review.redaction.CredentialFormats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

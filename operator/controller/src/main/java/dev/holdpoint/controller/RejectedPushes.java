@@ -10,7 +10,7 @@ import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.EditsOfChange;
-import dev.holdpoint.review.text.CredentialFormats;
+import dev.holdpoint.review.redaction.CredentialFormats;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -7,19 +7,19 @@ import dev.holdpoint.ports.ForgeAudit.Problem;
 import java.util.Optional;
 
 /** The audits' findings about merging that all forges share. */
-final class MergeProblems {
+public final class MergeProblems {
     private MergeProblems() {}
 
-    static boolean forgeMerges(ForgeSpec spec) {
+    public static boolean forgeMerges(ForgeSpec spec) {
         return spec.merge == MergeMode.PullRequest;
     }
 
-    static boolean waitsForAll(ForgeSpec spec) {
+    public static boolean waitsForAll(ForgeSpec spec) {
         return spec.branchRules == BranchRules.All;
     }
 
     /** With {@code merge: PullRequest}, the operator needs no right to push. */
-    static Problem cannotPush(String base, String remedy) {
+    public static Problem cannotPush(String base, String remedy) {
         return new Problem(
                 false,
                 "the operator may not push to " + base
@@ -28,7 +28,8 @@ final class MergeProblems {
     }
 
     /** @param possible how many accounts could approve */
-    static Optional<Problem> tooFewReviewers(ForgeSpec spec, String base, long required, long possible, String remedy) {
+    public static Optional<Problem> tooFewReviewers(
+            ForgeSpec spec, String base, long required, long possible, String remedy) {
         return Optional.of(new Problem(
                         waitsForAll(spec) || forgeMerges(spec),
                         base + " requires " + required + " approving review" + (required == 1 ? "" : "s")
@@ -38,7 +39,7 @@ final class MergeProblems {
     }
 
     /** @param name the forge's word for its merge queue */
-    static Problem queue(String base, String name) {
+    public static Problem queue(String base, String name) {
         return new Problem(
                 false,
                 base + " has a " + name + ", which Holdpoint does not use",

@@ -1,12 +1,13 @@
 package dev.holdpoint.forge;
 
+import dev.holdpoint.forge.http.RestClient;
 import dev.holdpoint.ports.Forge.MergeResult;
 import dev.holdpoint.ports.Forge.PullRequest;
 import java.util.Optional;
 
 /** The outcomes of a merge that all forges share. */
-final class MergeResults {
-    static final MergeResult NO_REBASE = new MergeResult.Refused(
+public final class MergeResults {
+    public static final MergeResult NO_REBASE = new MergeResult.Refused(
             "the repository allows only a rebase, which would conflict or give other files than the applied ones; squash the branch");
 
     private MergeResults() {}
@@ -15,7 +16,7 @@ final class MergeResults {
      * The outcome that a pull request's state decides. Asked before a merge and again after it, because the forges report a moved
      * head or a finished merge under several status codes.
      */
-    static Optional<MergeResult> settled(PullRequest pull, String head) {
+    public static Optional<MergeResult> settled(PullRequest pull, String head) {
         return switch (pull.state()) {
             // After a fast-forward, GitLab names no merge commit.
             case Merged -> Optional.of(new MergeResult.Merged(pull.mergeCommit().orElse(pull.headCommit())));
@@ -24,7 +25,7 @@ final class MergeResults {
         };
     }
 
-    static MergeResult refused(RestClient.Response response) {
+    public static MergeResult refused(RestClient.Response response) {
         return new MergeResult.Refused(
                 response.reason().isEmpty()
                         ? "the forge answers with HTTP " + response.status() + " and gives no reason"

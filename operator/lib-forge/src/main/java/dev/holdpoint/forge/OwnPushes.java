@@ -15,13 +15,13 @@ import java.util.regex.PatternSyntaxException;
  *
  * @param addresses of authors and committers, the committer's first
  */
-record OwnPushes(List<String> branches, List<String> addresses, List<String> messages) {
+public record OwnPushes(List<String> branches, List<String> addresses, List<String> messages) {
     private static final ChangeId CHANGE = new ChangeId("namespace", "change");
 
     /** The tag of a signed vote, which a person pushes and the operator deletes. */
-    static final String TAG = RefNames.shortName(RefNames.voteTags(CHANGE, 1)) + "person";
+    public static final String TAG = RefNames.shortName(RefNames.voteTags(CHANGE, 1)) + "person";
 
-    static OwnPushes of(Account account, CommitStyle style) {
+    public static OwnPushes of(Account account, CommitStyle style) {
         String prefix = style.prefix().map(it -> it + " ").orElse("");
         return account == Account.ATTESTOR
                 ? new OwnPushes(
@@ -39,13 +39,13 @@ record OwnPushes(List<String> branches, List<String> addresses, List<String> mes
     }
 
     /** An example of the message with which the forge merges a pull request, such as {@code #1}. */
-    static String mergeMessage(CommitStyle style, String reference) {
+    public static String mergeMessage(CommitStyle style, String reference) {
         return style.prefix().map(it -> it + " ").orElse("") + "Title (" + reference
                 + ")\n\nHoldpoint-Change: namespace/change";
     }
 
     /** The first text that a rule's regular expression refuses. A pattern that Java cannot read refuses none. */
-    static Optional<String> refused(String regex, boolean mustMatch, List<String> texts) {
+    public static Optional<String> refused(String regex, boolean mustMatch, List<String> texts) {
         try {
             // The forges use RE2, which writes a named group with a P.
             Pattern pattern = Pattern.compile(regex.replace("(?P<", "(?<"), Pattern.MULTILINE);
@@ -58,7 +58,7 @@ record OwnPushes(List<String> branches, List<String> addresses, List<String> mes
     }
 
     /** A text's first line, in quotes. */
-    static String quoted(String text) {
+    public static String quoted(String text) {
         return '"' + text.lines().findFirst().orElse("") + '"';
     }
 }

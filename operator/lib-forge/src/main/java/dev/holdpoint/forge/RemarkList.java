@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Builds the list of {@link Forge#remarks}. */
-final class RemarkList {
+public final class RemarkList {
     private RemarkList() {}
 
     /** @param self the id of our own account */
-    static List<Remark> of(List<Forge.UserComment> comments, List<Remark> inReviews, long self) {
+    public static List<Remark> of(List<Forge.UserComment> comments, List<Remark> inReviews, long self) {
         Stream<Remark> plain =
                 comments.stream().map(it -> text(it.author(), Remark.Kind.COMMENT, it.text(), it.created()));
         return Stream.concat(inReviews.stream(), plain)
@@ -25,12 +25,12 @@ final class RemarkList {
                 .toList();
     }
 
-    static Remark text(long author, Remark.Kind kind, String text, Instant time) {
+    public static Remark text(long author, Remark.Kind kind, String text, Instant time) {
         return new Remark(author, kind, Optional.empty(), Optional.empty(), text, time);
     }
 
     /** @param lines the first positive number is the line */
-    static Remark onLine(long author, String path, List<JsonNode> lines, String text, Instant time) {
+    public static Remark onLine(long author, String path, List<JsonNode> lines, String text, Instant time) {
         Optional<Integer> line =
                 lines.stream().map(JsonNode::asInt).filter(number -> number > 0).findFirst();
         return new Remark(author, Remark.Kind.COMMENT, Optional.of(path), line, text, time);

@@ -10,9 +10,9 @@ import java.util.Set;
  *
  * @param counted the ids of the accounts whose approval the forge counts
  */
-record RequiredReviews(long required, Set<Long> counted) {
+public record RequiredReviews(long required, Set<Long> counted) {
     /** See {@link Forge#hasRequiredReviews}. */
-    boolean areGiven(Forge forge, long self, Forge.PullRequest pull, Set<String> commits, Set<Long> editors) {
+    public boolean areGiven(Forge forge, long self, Forge.PullRequest pull, Set<String> commits, Set<Long> editors) {
         if (required < 1) {
             return false;
         }
@@ -34,6 +34,6 @@ record RequiredReviews(long required, Set<Long> counted) {
         return rule.kind() == UnmetRule.Kind.REVIEWS
                 || rule.kind() == UnmetRule.Kind.CHANGES_REQUESTED
                 || rule.equals(UnmetRule.OTHER_HEAD)
-                || rule.equals(GitHubRules.UNREADABLE_REVIEWS);
+                || rule.equals(UnmetRules.UNREADABLE_REVIEWS);
     }
 }

@@ -10,19 +10,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The wording of the unmet rules that all forges share. */
-final class UnmetRules {
-    static final UnmetRule DRAFT = new UnmetRule(Kind.DRAFT, "the pull request is a draft");
-    static final UnmetRule CONFLICT =
+public final class UnmetRules {
+    public static final UnmetRule DRAFT = new UnmetRule(Kind.DRAFT, "the pull request is a draft");
+    public static final UnmetRule CONFLICT =
             new UnmetRule(Kind.MERGE_REFUSED, "the pull request conflicts with the base branch");
 
-    static final UnmetRule THREADS = new UnmetRule(Kind.MERGE_REFUSED, "a review thread is not resolved");
+    public static final UnmetRule THREADS = new UnmetRule(Kind.MERGE_REFUSED, "a review thread is not resolved");
 
-    static final UnmetRule UNSIGNED_REBASE = new UnmetRule(
+    public static final UnmetRule UNREADABLE_REVIEWS = new UnmetRule(
+            Kind.UNKNOWN,
+            "the required reviews cannot be read; give the attestor the permissions Pull requests: read and Contents: read");
+    public static final UnmetRule UNSIGNED_REBASE = new UnmetRule(
             Kind.SETTINGS,
             "the base branch requires signed commits, and the forge does not sign a rebase: let the repository merge or squash instead");
 
-    static final String SIGNING = "docs/install/forges.md#signed-commits";
-    static final String KEY_ON_ACCOUNT =
+    public static final String SIGNING = "docs/install/forges.md#signed-commits";
+    public static final String KEY_ON_ACCOUNT =
             "add spec.operatorKey as a signing key to the account of spec.commits.operatorEmail";
 
     private static final int SHORT_ID = 8;
@@ -30,44 +33,44 @@ final class UnmetRules {
 
     private UnmetRules() {}
 
-    static UnmetRule failed(String check) {
+    public static UnmetRule failed(String check) {
         return new UnmetRule(Kind.CHECK_FAILED, check(check) + " failed");
     }
 
-    static UnmetRule cancelled(String check) {
+    public static UnmetRule cancelled(String check) {
         return new UnmetRule(Kind.CHECK_FAILED, check(check) + " was cancelled");
     }
 
-    static UnmetRule skipped(String check) {
+    public static UnmetRule skipped(String check) {
         return new UnmetRule(Kind.CHECK_FAILED, check(check) + " was skipped after a failure");
     }
 
-    static UnmetRule pending(String check) {
+    public static UnmetRule pending(String check) {
         return new UnmetRule(Kind.CHECK_PENDING, check(check) + " has not finished");
     }
 
-    static UnmetRule missing(String check) {
+    public static UnmetRule missing(String check) {
         return new UnmetRule(Kind.CHECK_MISSING, check(check) + " has not started");
     }
 
     /** @param remedy the permission to add */
-    static UnmetRule unreadable(String check, String remedy) {
+    public static UnmetRule unreadable(String check, String remedy) {
         return new UnmetRule(Kind.UNKNOWN, check(check) + " cannot be read; " + remedy);
     }
 
-    static UnmetRule reviews(long required, long given) {
+    public static UnmetRule reviews(long required, long given) {
         return new UnmetRule(
                 Kind.REVIEWS,
                 "the base branch requires " + required + " approving review" + (required == 1 ? "" : "s") + " and has "
                         + given);
     }
 
-    static UnmetRule changesRequested(String login) {
+    public static UnmetRule changesRequested(String login) {
         return new UnmetRule(Kind.CHANGES_REQUESTED, name(login) + " requested changes");
     }
 
     /** @param keyRemedy how the forge learns the operator's key */
-    static List<UnmetRule> unverified(List<String> commits, Predicate<String> byOperator, String keyRemedy) {
+    public static List<UnmetRule> unverified(List<String> commits, Predicate<String> byOperator, String keyRemedy) {
         String rule = "the base branch requires signed commits, and the forge does not verify ";
         return Stream.of(
                         commits.stream()
@@ -89,15 +92,15 @@ final class UnmetRules {
                 .toList();
     }
 
-    static String shortId(String commit) {
+    public static String shortId(String commit) {
         return commit.substring(0, SHORT_ID);
     }
 
-    static String join(List<UnmetRule> rules) {
+    public static String join(List<UnmetRule> rules) {
         return rules.stream().map(UnmetRule::text).collect(Collectors.joining("; "));
     }
 
-    static String name(String text) {
+    public static String name(String text) {
         return Excerpt.marked(text.replaceAll("\\p{Cntrl}+", " "), MAX_NAME);
     }
 

@@ -1,2 +1,2 @@
-/** Adapters for the REST APIs of forges. */
+/** The rules and the wording that the adapters of all forges share. */
 package dev.holdpoint.forge;

@@ -3,7 +3,7 @@ package dev.holdpoint.app.roles;
 import dev.holdpoint.app.credentials.RoleFiles;
 import dev.holdpoint.app.credentials.SecretDecryption;
 import dev.holdpoint.controller.notifications.Notifier;
-import dev.holdpoint.forge.HttpNotificationSender;
+import dev.holdpoint.forge.http.HttpNotificationSender;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.RoleDependencies;
 import java.time.Duration;

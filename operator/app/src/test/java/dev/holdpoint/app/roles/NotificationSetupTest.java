@@ -10,7 +10,7 @@ import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.notifications.NotificationsCommand;
 import dev.holdpoint.cli.state.StateCli;
-import dev.holdpoint.forge.HttpNotificationSender;
+import dev.holdpoint.forge.http.HttpNotificationSender;
 import dev.holdpoint.ports.notifications.NotificationSender;
 import dev.holdpoint.reconcile.ShopWorld;
 import io.fabric8.kubernetes.api.model.Secret;

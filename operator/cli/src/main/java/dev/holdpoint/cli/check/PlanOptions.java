@@ -23,7 +23,7 @@ import dev.holdpoint.review.derive.MinimumQuorum;
 import dev.holdpoint.review.derive.Quorums;
 import dev.holdpoint.review.derive.VerdictFacts;
 import dev.holdpoint.review.engine.StateJson;
-import dev.holdpoint.review.text.Redactor;
+import dev.holdpoint.review.redaction.Redactor;
 import dev.holdpoint.review.text.ReviewModel;
 import dev.holdpoint.review.text.Subject;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SshPublicKey;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.cli.ShellWord;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.ports.CommitStyle;
 import java.util.ArrayList;
 import java.util.List;

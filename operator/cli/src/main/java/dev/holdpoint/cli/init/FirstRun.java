@@ -12,7 +12,7 @@ import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.change.RepoPath;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,6 +1,6 @@
 package dev.holdpoint.cli.init;
 
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import java.util.Locale;
 
 /** Looks up a login that the user typed, and derives its name on the roster. */

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.ForgeType;
-import dev.holdpoint.forge.ForgeDirectory;
-import dev.holdpoint.forge.GitHubApp;
+import dev.holdpoint.forge.github.GitHubApp;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.git.Trust;
 import java.time.Clock;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.ports.Stalled;
 import java.nio.file.Path;
 import java.util.ArrayList;

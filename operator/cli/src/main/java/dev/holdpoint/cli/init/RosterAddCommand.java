@@ -16,7 +16,7 @@ import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.cli.route.RouteOptions;
 import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.forge.ForgeAddress;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.git.Trust;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;

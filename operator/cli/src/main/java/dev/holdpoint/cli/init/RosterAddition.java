@@ -11,7 +11,7 @@ import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.Roster;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;

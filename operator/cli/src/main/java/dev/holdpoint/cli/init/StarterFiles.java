@@ -10,7 +10,7 @@ import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.intake.AgentNames;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package dev.holdpoint.cli.init;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.intake.AgentNames;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -21,7 +21,7 @@ import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.text.CommandText;
-import dev.holdpoint.review.text.RuleBook;
+import dev.holdpoint.review.RuleBook;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.audit.LedgerProof;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.text.ForgeReferences;
 import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOperation;
-import dev.holdpoint.review.text.CredentialFormats;
+import dev.holdpoint.review.redaction.CredentialFormats;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -3,7 +3,7 @@ package dev.holdpoint.review.catalog;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.catalog.TemplateFormat;
 import dev.holdpoint.core.verdict.catalog.TemplateType;
-import dev.holdpoint.review.text.NestedJson;
+import dev.holdpoint.review.NestedJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

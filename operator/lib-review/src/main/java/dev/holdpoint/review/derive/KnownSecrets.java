@@ -1,7 +1,7 @@
 package dev.holdpoint.review.derive;
 
 import dev.holdpoint.core.text.Frozen;
-import dev.holdpoint.review.text.SecretParts;
+import dev.holdpoint.review.redaction.SecretParts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

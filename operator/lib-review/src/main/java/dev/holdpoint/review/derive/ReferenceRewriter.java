@@ -1,7 +1,7 @@
 package dev.holdpoint.review.derive;
 
 import dev.holdpoint.core.plan.Value;
-import dev.holdpoint.review.text.NestedJson;
+import dev.holdpoint.review.NestedJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;

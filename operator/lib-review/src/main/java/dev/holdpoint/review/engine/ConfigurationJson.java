@@ -7,7 +7,7 @@ import dev.holdpoint.core.plan.Program;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.ExternalPrograms;
 import dev.holdpoint.core.text.Frozen;
-import dev.holdpoint.review.text.Redactor;
+import dev.holdpoint.review.redaction.Redactor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

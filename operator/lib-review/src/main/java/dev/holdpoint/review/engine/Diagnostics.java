@@ -8,7 +8,7 @@ import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.ports.Engine;
 import dev.holdpoint.ports.EngineReport;
 import dev.holdpoint.ports.RunApi.Diagnostic;
-import dev.holdpoint.review.text.Redactor;
+import dev.holdpoint.review.redaction.Redactor;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

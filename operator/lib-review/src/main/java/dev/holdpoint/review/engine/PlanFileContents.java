@@ -9,7 +9,7 @@ import dev.holdpoint.core.scan.BackendOverride;
 import dev.holdpoint.core.scan.ConfigurationSnapshot;
 import dev.holdpoint.core.scan.EngineSnapshot;
 import dev.holdpoint.core.scan.SharedModules;
-import dev.holdpoint.review.text.NestedJson;
+import dev.holdpoint.review.NestedJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;

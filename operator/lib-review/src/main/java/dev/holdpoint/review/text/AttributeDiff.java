@@ -8,6 +8,8 @@ import static dev.holdpoint.review.text.DiffLine.UNCHANGED;
 import dev.holdpoint.core.plan.ListPairing;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.review.redaction.EncodedDocument;
+import dev.holdpoint.review.redaction.Redactor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,6 +5,8 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.review.redaction.EncodedDocument;
+import dev.holdpoint.review.redaction.Redactor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +88,7 @@ record Attributes(List<Supplier<Row>> all) {
     private static String show(String path, Value value, Value other, boolean secret, Redactor redactor) {
         boolean nothing = value instanceof Value.Null || value instanceof Value.Unknown;
         return secret && !nothing
-                ? Taint.MASK
+                ? Redactor.MASK
                 : TextChange.lines(path, value, other, redactor)
                         .map(lines -> Excerpt.marked(lines, LONGEST_LINES))
                         .orElseGet(() -> redactor.show(value, LONGEST));

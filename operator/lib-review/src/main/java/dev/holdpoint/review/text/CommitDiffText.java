@@ -1,5 +1,6 @@
 package dev.holdpoint.review.text;
 
+import dev.holdpoint.review.redaction.CredentialFormats;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,6 +6,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.template.TemplateRole;
+import dev.holdpoint.review.redaction.Redactor;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.notifications.Notification;
 import dev.holdpoint.ports.notifications.NotificationTarget;
+import dev.holdpoint.review.redaction.Patterns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -17,6 +17,8 @@ import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.kubernetes.Manifests;
+import dev.holdpoint.review.NestedJson;
+import dev.holdpoint.review.redaction.Redactor;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -11,6 +11,7 @@ import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.text.ForgeReferences;
 import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.review.redaction.CredentialFormats;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -10,6 +10,8 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
+import dev.holdpoint.review.redaction.Redactor;
+import dev.holdpoint.review.redaction.SecretParts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,6 +6,8 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.review.redaction.EncodedDocument;
+import dev.holdpoint.review.redaction.Redactor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -5,6 +5,7 @@ import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.review.redaction.Redactor;
 
 /** The comment lines above a resource in the diff: what happens to it, and why. */
 final class ResourceHeader {

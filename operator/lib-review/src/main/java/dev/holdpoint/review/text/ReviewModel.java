@@ -7,6 +7,7 @@ import dev.holdpoint.core.approval.SignedAutoApprovalRule;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.review.redaction.Redactor;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,6 +2,7 @@ package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.plan.Difference;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.review.redaction.Redactor;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;

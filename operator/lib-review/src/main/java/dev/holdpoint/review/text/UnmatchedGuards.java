@@ -5,6 +5,8 @@ import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.core.verdict.template.TemplateRole;
+import dev.holdpoint.review.redaction.Redactor;
+import dev.holdpoint.review.redaction.TemplateNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +37,7 @@ final class UnmatchedGuards {
                     .filter(TemplateRole.Stack::expanded)
                     .ifPresent(any -> unread.remove(one.action().address()));
         });
-        addresses.addAll(TemplateText.deployed(seen));
+        addresses.addAll(TemplateNames.deployed(seen));
         Set<String> types = addresses.stream().map(Address::type).collect(Collectors.toSet());
         List<String> notes = new ArrayList<>();
         for (Guard guard : seen.terms().guards()) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.review.redaction.Redactor;
 
 /** Writes a redacted value as the engines do: one tree with the known values, and one of the same shape for each kind of mark. */
 final class ValueJson {
@@ -29,7 +30,7 @@ final class ValueJson {
             case Value.Text(var text) -> NODES.textNode(text);
             case Value.Digits(var digits) -> NODES.rawValueNode(new RawValue(digits));
             case Value.Flag(var set) -> NODES.booleanNode(set);
-            case Value.Secret s -> NODES.textNode(Taint.MASK);
+            case Value.Secret s -> NODES.textNode(Redactor.MASK);
             case Value.Null n -> NODES.nullNode();
             case Value.Unknown u -> NODES.nullNode();
         };

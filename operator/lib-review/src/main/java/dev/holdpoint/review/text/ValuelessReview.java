@@ -6,6 +6,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.review.redaction.TemplateNames;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -56,7 +57,7 @@ public record ValuelessReview(ReviewModel model, List<String> reads) {
 
     private Set<String> known() {
         Set<String> known = new HashSet<>(model.seen().known());
-        TemplateText.deployed(model.seen()).stream()
+        TemplateNames.deployed(model.seen()).stream()
                 .filter(it ->
                         Address.stack(it).filter(model.seen().known()::contains).isPresent())
                 .forEach(known::add);
@@ -69,7 +70,7 @@ public record ValuelessReview(ReviewModel model, List<String> reads) {
                 MarkdownText.line(
                         known.contains(address)
                                 ? model.redactor().address(address)
-                                : TemplateText.withLogicalId(
+                                : TemplateNames.withLogicalId(
                                         Address.withKeys(address, key -> "(withheld)"), id -> "(withheld)")),
                 LONGEST_LINE);
     }

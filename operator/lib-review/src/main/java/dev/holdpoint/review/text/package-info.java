@@ -1,2 +1,2 @@
-/** Redacts a plan and writes the review, the pull request comment and the JSON formats. */
+/** Writes the review, the pull request comment and the JSON formats from redacted values. */
 package dev.holdpoint.review.text;

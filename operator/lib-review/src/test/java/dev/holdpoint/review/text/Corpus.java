@@ -12,6 +12,7 @@ import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.derive.EffectivePolicies;
 import dev.holdpoint.review.derive.Quorums;
 import dev.holdpoint.review.engine.PlanJson;
+import dev.holdpoint.review.redaction.Redactor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

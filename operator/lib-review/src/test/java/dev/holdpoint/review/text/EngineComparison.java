@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.review.redaction.Redactor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -161,7 +162,7 @@ public final class EngineComparison {
             }
         }
         for (String path : EngineLeaf.marked(change.path("after_unknown"))) {
-            assertThat(entry).as(path).containsAnyOf("known after apply", Taint.MASK);
+            assertThat(entry).as(path).containsAnyOf("known after apply", Redactor.MASK);
             fates.add(Fate.KNOWN_AFTER_APPLY);
         }
     }
@@ -177,10 +178,10 @@ public final class EngineComparison {
                     ? Fate.SHOWN
                     : marked.stream().anyMatch(leaf::isBelow) ? Fate.MARKED_SENSITIVE : Fate.CONTAINS_A_SECRET;
         }
-        if (entry.contains(Taint.MASK) && marked.stream().anyMatch(leaf::isBelow)) {
+        if (entry.contains(Redactor.MASK) && marked.stream().anyMatch(leaf::isBelow)) {
             return Fate.MARKED_SENSITIVE;
         }
-        if (entry.contains(Taint.MASK) && CREDENTIAL.matcher(leaf.path()).find()) {
+        if (entry.contains(Redactor.MASK) && CREDENTIAL.matcher(leaf.path()).find()) {
             return Fate.NAMED_LIKE_A_CREDENTIAL;
         }
         if (entry.contains("a script may contain secrets")

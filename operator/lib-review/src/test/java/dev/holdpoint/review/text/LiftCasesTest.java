@@ -28,6 +28,7 @@ import dev.holdpoint.review.derive.Disposal;
 import dev.holdpoint.review.derive.EffectivePolicies;
 import dev.holdpoint.review.engine.PlanJson;
 import dev.holdpoint.review.engine.StateJson;
+import dev.holdpoint.review.redaction.Redactor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -21,6 +21,7 @@ import dev.holdpoint.core.verdict.input.TestedBackup;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.derive.EffectivePolicies;
 import dev.holdpoint.review.engine.PlanJson;
+import dev.holdpoint.review.redaction.Redactor;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

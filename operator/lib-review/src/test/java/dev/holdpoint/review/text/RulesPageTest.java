@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.check.Checks;
+import dev.holdpoint.review.RuleBook;
 import dev.holdpoint.testing.ProjectFolders;
 import java.io.IOException;
 import java.nio.file.Files;

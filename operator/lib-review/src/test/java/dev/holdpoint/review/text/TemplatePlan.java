@@ -17,6 +17,7 @@ import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.derive.Quorums;
 import dev.holdpoint.review.engine.PlanJson;
+import dev.holdpoint.review.redaction.Redactor;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

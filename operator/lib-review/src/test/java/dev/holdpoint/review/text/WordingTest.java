@@ -2,6 +2,7 @@ package dev.holdpoint.review.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.review.RuleBook;
 import dev.holdpoint.testing.ProjectFolders;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,2 @@
+/** The adapter for Gitea and Forgejo. */
+package dev.holdpoint.forge.gitea;

@@ -1,0 +1,2 @@
+/** The adapter for GitHub. */
+package dev.holdpoint.forge.github;

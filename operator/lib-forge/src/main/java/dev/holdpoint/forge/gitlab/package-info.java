@@ -1,0 +1,2 @@
+/** The adapter for GitLab. */
+package dev.holdpoint.forge.gitlab;

@@ -1,0 +1,2 @@
+/** The HTTP clients for forges and notifications, with rate limits and cached responses. */
+package dev.holdpoint.forge.http;
