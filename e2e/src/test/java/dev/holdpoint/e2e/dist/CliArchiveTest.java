@@ -5,7 +5,7 @@ import static dev.holdpoint.e2e.dist.TestArchive.IMAGE;
 import static dev.holdpoint.e2e.dist.TestArchive.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.cli.install.Home;
+import dev.holdpoint.cli.folder.Home;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.GoTool;
@@ -97,7 +97,8 @@ class CliArchiveTest {
         Home found = new Home(home);
 
         assertThat(found.image()).contains(IMAGE);
-        assertThat(found.installerManifest()).hasSameTextualContentAs(new Home(ROOT).installerManifest());
+        assertThat(found.root().resolve("manifests/installer/rbac.yaml"))
+                .hasSameTextualContentAs(ROOT.resolve("manifests/installer/rbac.yaml"));
         Command.Result rendered = run(
                 found.helm().orElseThrow().toString(),
                 "template",

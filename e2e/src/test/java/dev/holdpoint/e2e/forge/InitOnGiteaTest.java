@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.settings.SettingsInput;
-import dev.holdpoint.cli.settings.SettingsSignCommand;
+import dev.holdpoint.cli.admin.SettingsSignCommand;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Person;
@@ -48,7 +48,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code holdpoint init} against a real Gitea, with real Git and ssh-keygen. */
 @ExtendWith(GiteaExtension.class)
@@ -335,11 +334,9 @@ class InitOnGiteaTest {
         done(sign("ben"));
 
         CanonicalSettings texts = new CanonicalSettings();
-        SettingsDocument before = texts.document(
-                new SettingsInput(CommandSpec.create()).objects(first).getFirst());
-        SettingsDocument after = texts.document(new SettingsInput(CommandSpec.create())
-                .objects(pc.folder.roster())
-                .getFirst());
+        SettingsDocument before = texts.document(SettingsReader.objects(first).getFirst());
+        SettingsDocument after =
+                texts.document(SettingsReader.objects(pc.folder.roster()).getFirst());
         Roster roster = texts.roster(after).orThrow();
         assertThat(SignaturePolicy.nextRoster(
                         after, roster, before, texts.roster(before).orThrow()))
@@ -517,11 +514,13 @@ class InitOnGiteaTest {
         gitea.admin().post("/repos/init/infra-" + number + "/branches", Map.of("new_branch_name", "base"));
         done(init("--approver", ada, "--yes", "--branch=base", "--aws-account=123456789012", "--aws-region=eu-west-1"));
         Map<String, String> before = InitWorkstation.contents(pc.folder.root());
-        String commit = push(Map.of("queue/main.tf", "resource \"aws_sqs_queue\" \"a\" {}\n"));
+        String commit = push(Map.of(
+                "queue/main.tf", "terraform {\n  backend \"local\" {}\n}\nresource \"aws_sqs_queue\" \"a\" {}\n"));
 
         assertThat(done(init("--commit", commit, "--yes"))).contains("not merged", "hashicorp/aws", "aws-roles apply");
 
         done(pc.verify());
+        assertThat(pc.stack("queue").has("existingState")).isFalse();
         assertThat(pc.stack("queue").at("/capabilities/baseline").asText()).isEqualTo(head);
         assertThat(cloud("queue", "plan")).contains("123456789012:role/holdpoint-queue-plan", "eu-west-1");
         assertThat(InitWorkstation.contents(pc.folder.root()))

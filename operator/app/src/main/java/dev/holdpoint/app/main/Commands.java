@@ -12,7 +12,6 @@ import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.admin.RosterCommand;
 import dev.holdpoint.cli.admin.SettingsCommand;
 import dev.holdpoint.cli.admin.StackCommand;
-import dev.holdpoint.cli.adopt.AdoptCommand;
 import dev.holdpoint.cli.agent.AgentCommand;
 import dev.holdpoint.cli.approval.AllowCommand;
 import dev.holdpoint.cli.approval.PauseCommand;
@@ -33,6 +32,7 @@ import dev.holdpoint.cli.follow.StatusCommand;
 import dev.holdpoint.cli.follow.WaitCommand;
 import dev.holdpoint.cli.guard.GuardCommand;
 import dev.holdpoint.cli.hook.HookCommand;
+import dev.holdpoint.cli.init.AdoptCommand;
 import dev.holdpoint.cli.init.InitCommand;
 import dev.holdpoint.cli.install.InstallCommand;
 import dev.holdpoint.cli.install.PoliciesCommand;
@@ -274,6 +274,10 @@ final class Commands {
         PrintWriter err = command.getErr();
         err.println(error.getMessage());
         CommandLine.UnmatchedArgumentException.printSuggestions(error, err);
+        if (command.getParent() != null && !command.getSubcommands().isEmpty()) {
+            err.println(
+                    "Commands: " + String.join(", ", command.getSubcommands().keySet()));
+        }
         err.println("For usage, run: " + command.getCommandSpec().qualifiedName() + " --help");
         err.flush();
         return Exit.BAD_INPUT;

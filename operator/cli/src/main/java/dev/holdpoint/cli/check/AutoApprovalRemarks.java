@@ -3,6 +3,7 @@ package dev.holdpoint.cli.check;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StandingRuleSpec;
+import dev.holdpoint.cli.SpecFile;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.review.derive.EffectivePolicies;
@@ -19,7 +20,6 @@ import java.util.Optional;
  * ledger, so these remarks never make {@code check} report that no approval is required.
  */
 record AutoApprovalRemarks(List<SpecFile<PolicySpec>> policies, Optional<StackSpec> stack, Instant now) {
-
     /** One sentence for each rule of each policy. */
     List<String> of(CheckInput seen, Verdict verdict) {
         List<String> remarks = new ArrayList<>();

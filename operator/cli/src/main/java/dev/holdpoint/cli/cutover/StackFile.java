@@ -1,16 +1,15 @@
 package dev.holdpoint.cli.cutover;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.adopt.SettingsYaml;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.settings.edit.SettingsYaml;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +35,8 @@ record StackFile(
     Optional<InstallFolder> folder() {
         return Stream.iterate(editor.file().toAbsolutePath().normalize().getParent(), Objects::nonNull, Path::getParent)
                 .map(InstallFolder::new)
-                .filter(it -> Files.exists(it.values())
+                .filter(it -> editor.buffer().isFromDisk()
+                        && Files.exists(it.values())
                         && editor.file().toAbsolutePath().normalize().startsWith(it.settings()))
                 .findFirst()
                 .or(known);
@@ -49,11 +49,9 @@ record StackFile(
     /** A signature covers the whole stack, so the file may have no other edits than those of a cutover. */
     void requireNoOtherEdits() {
         if (!SettingsSet.same(editor.object(), applied) && !isWritten()) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    editor.file() + " differs from version " + applied.getSpec().version
-                            + " of the stack in the cluster."
-                            + " Update the folder from Git, or apply or revert its edits first.");
+            throw UserError.badInput(editor.file() + " differs from version " + applied.getSpec().version
+                    + " of the stack in the cluster."
+                    + " Update the folder from Git, or apply or revert its edits first.");
         }
     }
 
@@ -73,7 +71,7 @@ record StackFile(
 
     /** Plans no longer get the backend's credentials. */
     InfrastructureStack enforcing() {
-        StackSpec spec = new JsonMapper().convertValue(SettingsYaml.tree(applied.getSpec()), StackSpec.class);
+        StackSpec spec = Mappers.JSON.convertValue(SettingsYaml.tree(applied.getSpec()), StackSpec.class);
         spec.version++;
         spec.observe = null;
         spec.existingState = existingState.orElse(null);

@@ -7,9 +7,7 @@ import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.route.Dialog;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
@@ -21,15 +19,13 @@ import dev.holdpoint.review.derive.PlanDerivation;
 import dev.holdpoint.review.engine.EngineFormats;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.AddressPatterns;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Comparator;
 import java.util.List;
 
 /** A guard as it is now, with the settings that decide what its lift needs. */
 record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
-
     static AppliedGuard read(SettingsRoute route, String name) {
-        return of(route, named(route, DeletionGuard.class, name));
+        return of(route, route.named(DeletionGuard.class, name));
     }
 
     /** The stack's first guard. If it has none, version 0 of a new one for these addresses. */
@@ -63,24 +59,13 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
         return new AppliedGuard(
                 route,
                 guard,
-                named(route, InfrastructureStack.class, guard.getSpec().stack).getSpec());
-    }
-
-    private static <T extends HasMetadata> T named(SettingsRoute route, Class<T> kind, String name) {
-        return route.current()
-                .find(kind, name)
-                .orElseThrow(
-                        () -> Dialog.wrong("the cluster has no " + HasMetadata.getKind(kind) + " " + name + "; it has "
-                                + route.current().all(kind).stream()
-                                        .map(it -> it.getMetadata().getName())
-                                        .toList()));
+                route.named(InfrastructureStack.class, guard.getSpec().stack).getSpec());
     }
 
     /** The catalog's facts about a resource; an error unless the guard covers it. */
     TypeFacts covered(String address) {
         if (!AddressPatterns.isExact(address)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
+            throw UserError.badInput(
                     Sentences.visible(address)
                             + " is not the address of one resource. Write it as the refusal does, in single quotes if it has a key");
         }
@@ -91,17 +76,15 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
         // A guard may cover a CloudFormation stack through a resource in its template.
         if (!facts.type().equals(Address.TEMPLATE_STACK)
                 && !EffectivePolicies.guard(name(), guard.getSpec()).covers(address, facts)) {
-            throw new UserError(
-                    Exit.BAD_INPUT,
-                    "the guard " + name() + " does not cover " + address
-                            + ", so there is nothing to lift; check the address");
+            throw UserError.badInput("the guard " + name() + " does not cover " + address
+                    + ", so there is nothing to lift; check the address");
         }
         return facts;
     }
 
     private List<PolicySpec> policies() {
         return stack.policies.stream()
-                .map(name -> named(route, ChangePolicy.class, name).getSpec())
+                .map(name -> route.named(ChangePolicy.class, name).getSpec())
                 .toList();
     }
 
@@ -112,10 +95,8 @@ record AppliedGuard(SettingsRoute route, DeletionGuard guard, StackSpec stack) {
     /** A version that is not in force may have edits that nobody signed. */
     void requireInForce() {
         if (!isNew() && !route.isInForce(guard)) {
-            throw new UserError(
-                    Exit.STALLED,
-                    "version " + guard.getSpec().version + " of the guard " + name()
-                            + " is not in force; `holdpoint doctor` says why");
+            throw UserError.stalled("version " + guard.getSpec().version + " of the guard " + name()
+                    + " is not in force; `holdpoint doctor` says why");
         }
     }
 

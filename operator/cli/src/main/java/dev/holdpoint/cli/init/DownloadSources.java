@@ -4,10 +4,10 @@ import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.ModuleDownloads;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.adopt.AdoptCommand;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptOptions;
-import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.settings.CrdSchema;
+import dev.holdpoint.settings.edit.SettingsYaml;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -56,7 +56,7 @@ record DownloadSources(
         sample.capabilities = new CapabilitiesSpec();
         sources.applyTo(sample);
         CrdSchema.of("InfrastructureStack").problem(SettingsYaml.tree(sample)).ifPresent(problem -> {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "--module-registry, --release-mirror, --provider-mirror and --provider-registry take an https URL without a user or a query ("
                             + problem + ")");
         });
@@ -85,7 +85,7 @@ record DownloadSources(
 
     /** Downloads a stack's modules from where the operator will. */
     AdoptOptions.OutsideModules modules() {
-        AdoptOptions.OutsideModules downloads = AdoptCommand.downloads();
+        AdoptOptions.OutsideModules downloads = AdoptOptions.downloads();
         return (own, spec) -> {
             applyTo(spec);
             return downloads.complete(own, spec);

@@ -9,15 +9,17 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.Adoption;
-import dev.holdpoint.cli.install.InstallFolder;
-import dev.holdpoint.cli.settings.SettingsSigner;
+import dev.holdpoint.cli.folder.InstallFolder;
+import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.edit.DocumentSignatures;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +49,7 @@ final class LaterRun {
         key = signingKey();
         ChangeRepository repository = repository();
         if (!isTrusted(repository)) {
-            throw InitContext.wrong(folder.repository()
+            throw UserError.badInputLine(folder.repository()
                     + " has no valid signature by your key; if you agree with that file, sign it: holdpoint settings sign -f "
                     + ShellWord.of(folder.repository()) + " --key "
                     + ShellWord.of(key.orElseThrow().file()));
@@ -86,10 +88,10 @@ final class LaterRun {
     private boolean isTrusted(HasMetadata object) {
         CanonicalSettings texts = new CanonicalSettings();
         SettingsDocument document = texts.document(object);
-        return key.map(own -> SettingsSigner.signedBy(document, own.key())
+        return key.map(own -> DocumentSignatures.signedBy(document, own.key())
                         || (all(ApproverRoster.class).count() == 1
                                 && all(ApproverRoster.class)
-                                        .allMatch(it -> SettingsSigner.signedBy(texts.document(it), own.key()))
+                                        .allMatch(it -> DocumentSignatures.signedBy(texts.document(it), own.key()))
                                 && SignaturePolicy.settings(document, Optional.empty(), roster)
                                         instanceof Standing.InForce))
                 .orElse(true);
@@ -100,17 +102,17 @@ final class LaterRun {
     }
 
     private ChangeRepository repository() {
-        ChangeRepository repository = context.files().objects(folder.repository()).stream()
+        ChangeRepository repository = SettingsReader.objects(folder.repository()).stream()
                 .filter(ChangeRepository.class::isInstance)
                 .map(ChangeRepository.class::cast)
                 .findFirst()
                 .filter(it -> it.getSpec().baseBranch != null
                         && String.valueOf(it.getSpec().url).matches("(https|ssh)://.+"))
-                .orElseThrow(() -> InitContext.wrong(folder.repository()
+                .orElseThrow(() -> UserError.badInputLine(folder.repository()
                         + " has no ChangeRepository with a url and a baseBranch; restore it from Git"));
         String given = context.options().repo;
         if (given != null && !RepositoryUrl.parse(given).git().equals(repository.getSpec().url)) {
-            throw InitContext.wrong(folder.root() + " is for " + repository.getSpec().url
+            throw UserError.badInputLine(folder.root() + " is for " + repository.getSpec().url
                     + "; use another folder, or see \"Add a repository\" in docs/install/forges.md");
         }
         return repository;
@@ -167,14 +169,9 @@ final class LaterRun {
     private Optional<UserKey> signingKey() {
         Path given = context.options().key;
         Optional<UserKey> found = (given == null ? UserKey.usual(context.environment()) : List.of(Team.read(given)))
-                .stream()
-                        .filter(own -> roster.content().settingsSigners().stream()
-                                .flatMap(name -> roster.person(name).stream())
-                                .flatMap(person -> person.keys().stream())
-                                .anyMatch(held -> held.key().equals(own.key())))
-                        .findFirst();
+                .stream().filter(own -> roster.signsSettings(own.key())).findFirst();
         if (given != null && found.isEmpty()) {
-            throw InitContext.wrong(given + " is not the key of a settings signer in " + folder.roster());
+            throw UserError.badInputLine(given + " is not the key of a settings signer in " + folder.roster());
         }
         return found;
     }
@@ -223,7 +220,7 @@ final class LaterRun {
         files.add(texts);
         if (stacks.stacks().stream()
                 .anyMatch(it -> it.localState().isPresent() || !it.localValues().isEmpty())) {
-            SecretsPlace secrets = SecretsPlace.of(context, folder, folder.rosterPin(context.files()));
+            SecretsPlace secrets = SecretsPlace.of(context, folder, folder.rosterPin());
             files.addSecret(secrets.ignoreFile());
             files.addSecret(LocalFiles.files(stacks.stacks(), secrets.folder()));
         }

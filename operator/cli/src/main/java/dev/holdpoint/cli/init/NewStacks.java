@@ -9,21 +9,21 @@ import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.TemporaryFolder;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptOptions;
 import dev.holdpoint.cli.adopt.AdoptReport;
 import dev.holdpoint.cli.adopt.AdoptText;
 import dev.holdpoint.cli.adopt.Adoption;
-import dev.holdpoint.cli.adopt.AdoptionException;
 import dev.holdpoint.cli.adopt.CheckoutStatus;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
-import dev.holdpoint.cli.adopt.SettingsYaml;
 import dev.holdpoint.cli.ci.CiFiles;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.settings.edit.SettingsYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,13 +84,14 @@ record NewStacks(
             List<InfrastructureStack> existing) {
         Path given = context.options().checkout;
         if (given != null && !Files.isDirectory(given)) {
-            throw InitContext.wrong("--checkout " + given + " is not a folder; give the root of a checkout");
+            throw UserError.badInputLine("--checkout " + given + " is not a folder; give the root of a checkout");
         }
         context.say("Reading " + (given == null ? repository.baseBranch + " of " + repository.url : given) + " ...");
         try (TemporaryFolder temporary = TemporaryFolder.create()) {
             Path checkout = given == null ? BaseCheckout.cloneInto(temporary, repository, login) : given;
             // The baseline stays on the base branch, so the programs of a proposed commit still need permission.
             CheckoutStatus status = CheckoutStatus.of(checkout);
+            RepositoryIndex base = RepositoryIndex.of(checkout, status.ignored());
             Optional<ProposedCommit> proposed = Optional.ofNullable(context.options().commit)
                     .map(commit -> ProposedCommit.checkOut(temporary, checkout, repository, login, commit));
             Set<Object> taken = new HashSet<>();
@@ -99,8 +100,10 @@ record NewStacks(
                     && !taken.contains(identity(spec))
                     && proposed.map(it -> it.folders().contains(spec.path)).orElse(true);
             LocalFiles local = new LocalFiles(context, repository);
-            RepositoryIndex index =
-                    RepositoryIndex.of(checkout, status.ignored()).with(local.copy());
+            RepositoryIndex index = (proposed.isPresent()
+                            ? RepositoryIndex.of(checkout, status.ignored()).proposedOn(base)
+                            : base)
+                    .with(local.copy());
             NewStacks found = of(
                     preview(context.options(), index, status, folder, template, isNew, local, taken, existing),
                     isNew,
@@ -109,10 +112,8 @@ record NewStacks(
                     new CiReport(proposed.isPresent() ? List.of() : CiFiles.check(index), template.observe()));
             local.checkFlags(found.stacks);
             return found;
-        } catch (AdoptionException e) {
-            throw InitContext.wrong(e.getMessage());
         } catch (IOException e) {
-            throw InitContext.wrong("cannot read the checkout: " + e.getMessage());
+            throw UserError.badInputLine("cannot read the checkout: " + e.getMessage());
         }
     }
 
@@ -247,7 +248,7 @@ record NewStacks(
 
     void print(InitContext context) {
         context.say("");
-        AdoptText.printStacks(report, context.out());
+        AdoptText.printStacks(report, context.terminal().out());
         if (stacks.size() < report.stacks().size()) {
             context.say("  Unsupported stacks get no file. Correct the repository, then run init again.");
         }

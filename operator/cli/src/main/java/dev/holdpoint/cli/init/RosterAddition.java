@@ -5,12 +5,11 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.ShellWord;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
+import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.core.approval.Person;
-import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -31,31 +30,33 @@ final class RosterAddition {
     /** Looks the accounts up, and writes nothing. */
     RosterAddition(InitContext context, InstallFolder folder, RepositorySpec repository, Optional<UserKey> own) {
         this.context = context;
-        List<HasMetadata> objects = context.files().objects(folder.roster());
+        SettingsBuffer file = SettingsBuffer.read(folder.roster());
+        List<HasMetadata> objects = file.objects();
         ApproverRoster roster = objects.stream()
                 .filter(ApproverRoster.class::isInstance)
                 .map(ApproverRoster.class::cast)
                 .findFirst()
                 .orElseThrow();
-        editor = new DocumentEditor(context.files(), folder.roster(), objects.indexOf(roster), roster);
-        key = own.orElseThrow(() -> InitContext.wrong(
+        editor = new DocumentEditor(file, objects.indexOf(roster), roster);
+        key = own.orElseThrow(() -> UserError.badInputLine(
                 "--author and --bot edit the roster, and no key in ~/.ssh may sign it; name yours with --key, or ask "
                         + String.join(" or ", roster.getSpec().settingsSigners)));
         // The new signature would also cover anything that somebody else has put into the file.
         if (!editor.isSignedBy(key)) {
-            throw InitContext.wrong(folder.roster()
+            throw UserError.badInputLine(folder.roster()
                     + " has no valid signature by your key; if you agree with that file, sign it: holdpoint settings sign -f "
                     + ShellWord.of(folder.roster()) + " --key " + ShellWord.of(key.file()));
         }
         if (repository.forge == null) {
-            throw InitContext.wrong("--author and --bot need a forge, and " + folder.repository() + " names none");
+            throw UserError.badInputLine("--author and --bot need a forge, and " + folder.repository() + " names none");
         }
         if (context.options().repo == null) {
-            throw InitContext.wrong("--author and --bot send a token to the forge, so name the repository with --repo");
+            throw UserError.badInput(
+                    "--author and --bot send a token to the forge, so name the repository with --repo");
         }
         token = GitUsers.lookupToken(context);
         if (roster.getSpec().version == 1 && !BaseCheckout.hasLedger(repository, Optional.of("reader:" + token))) {
-            throw InitContext.wrong(
+            throw UserError.badInputLine(
                     "the first roster is pinned, so it must be installed before it gets a second version. Run `holdpoint install "
                             + ShellWord.of(folder.root()) + "`, then this command again");
         }
@@ -64,18 +65,14 @@ final class RosterAddition {
                         repository.forge.type,
                         Optional.ofNullable(repository.caBundle))
                 .directory(token);
-        Optional<String> caller = editor.roster().content().people().stream()
-                .filter(person ->
-                        person.keys().stream().anyMatch(held -> held.key().equals(key.key())))
-                .map(Person::name)
-                .findFirst();
+        Optional<String> caller = editor.roster().nameOf(key.key());
         this.repository = repository;
         added = Contributors.find(context, forge, roster.getSpec(), caller, List.of());
         ApproverRoster next = (ApproverRoster) editor.object();
         added.addTo(next.getSpec());
-        if (new CanonicalSettings().roster(next) instanceof Parsed.Bad<Roster>(var reason)) {
-            throw InitContext.wrong("these accounts make no valid roster: " + reason);
-        }
+        new CanonicalSettings()
+                .roster(next)
+                .orThrow(reason -> UserError.badInputLine("these accounts make no valid roster: " + reason));
     }
 
     String token() {
@@ -111,6 +108,7 @@ final class RosterAddition {
         ApproverRoster next = (ApproverRoster) new CanonicalSettings().unsigned(editor.people(), version);
         added.addTo(next.getSpec());
         editor.revise(next, key);
+        SettingsBuffer.save(List.of(editor.buffer()));
         context.say("");
         context.say("Wrote and signed version " + version + " of " + editor.file() + ".");
         return editor.missing().stream()

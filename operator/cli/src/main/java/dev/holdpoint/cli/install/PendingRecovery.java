@@ -2,6 +2,7 @@ package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.folder.FolderSettings;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -13,7 +14,6 @@ import java.util.stream.Collectors;
 
 /** Adapts {@code install} to a folder that {@code recover --prepare} has written to. */
 record PendingRecovery(FolderSettings settings) {
-
     /** The stacks that the folder's recoveries name. */
     private Set<String> stacks() {
         return settings.all(ChangeRepository.class).stream()

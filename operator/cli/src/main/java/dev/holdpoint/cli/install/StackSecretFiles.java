@@ -1,9 +1,10 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.folder.FolderSettings;
+import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.KubeSecrets;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -42,16 +43,14 @@ final class StackSecretFiles {
                     continue;
                 }
                 if (!key.matches("[-.\\w]+") || !Files.isRegularFile(file)) {
-                    throw new UserError(
-                            Exit.BAD_INPUT,
+                    throw UserError.badInput(
                             file
                                     + " must be a file whose name has only letters, digits, '-', '_' and '.'; rename or remove it");
                 }
                 values.put(key, Base64.getEncoder().encodeToString(Files.readAllBytes(file)));
             }
         } catch (IOException e) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "cannot read " + e.getMessage() + "; check the permissions of " + folder);
+            throw UserError.badInput("cannot read " + e.getMessage() + "; check the permissions of " + folder);
         }
     }
 
@@ -122,10 +121,8 @@ final class StackSecretFiles {
             try {
                 Files.deleteIfExists(folder.resolve(key));
             } catch (IOException e) {
-                throw new UserError(
-                        Exit.STALLED,
-                        "Holdpoint is installed, but " + folder.resolve(key)
-                                + " cannot be deleted; delete it yourself");
+                throw UserError.stalled("Holdpoint is installed, but " + folder.resolve(key)
+                        + " cannot be deleted; delete it yourself");
             }
         }
         if (!inCluster.isEmpty()) {

@@ -6,16 +6,14 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.FolderContents;
+import dev.holdpoint.cli.folder.FolderSettings;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
 import dev.holdpoint.core.approval.Standing;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.Takeovers;
 import dev.holdpoint.settings.audit.LedgerProof;
@@ -29,14 +27,13 @@ import java.util.TreeSet;
 
 /** Compares the folder's settings for one repository with that repository's ledger. */
 final class FolderAgainstLedger {
-
     private final CanonicalSettings texts = new CanonicalSettings();
-    private final FolderContents folder;
+    private final FolderSettings folder;
     private final ChangeRepository repository;
     private final History history;
     private final Roster recorded;
 
-    FolderAgainstLedger(FolderContents folder, ChangeRepository repository, LedgerProof.Result.Sound ledger) {
+    FolderAgainstLedger(FolderSettings folder, ChangeRepository repository, LedgerProof.Result.Sound ledger) {
         this.folder = folder;
         this.repository = repository;
         this.history = ledger.history();
@@ -78,8 +75,7 @@ final class FolderAgainstLedger {
             }
         }
         if (!problems.isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
+            throw UserError.refused(
                     "these settings would not be in force on the new cluster:\n" + String.join("\n", problems)
                             + "\nUpdate the folder from Git or with `holdpoint settings pull`, or add the missing signatures with `holdpoint settings sign`.");
         }
@@ -95,11 +91,9 @@ final class FolderAgainstLedger {
                 .map(SettingsSet::key)
                 .toList();
         if (!newer.isEmpty()) {
-            throw new UserError(
-                    Exit.REFUSED,
-                    "the ledger has lost entries, and " + repository.getSpec().settingsPath
-                            + " on the base branch has newer settings than the folder: " + String.join(", ", newer)
-                            + ". Copy those that were in force into the folder, and revert the others.");
+            throw UserError.refused("the ledger has lost entries, and " + repository.getSpec().settingsPath
+                    + " on the base branch has newer settings than the folder: " + String.join(", ", newer)
+                    + ". Copy those that were in force into the folder, and revert the others.");
         }
     }
 
@@ -150,14 +144,8 @@ final class FolderAgainstLedger {
     /** The settings that only the ledger has. A ledger records no deletions, so they may have been removed on purpose. */
     Set<String> absent() {
         Set<String> absent = new TreeSet<>();
-        history.proven().forEach(proven -> {
-            if (proven.fact() instanceof SettingsRecorded(var document)) {
-                absent.add(document.id().kind() + " " + document.id().name());
-            }
-        });
-        folder.all(HasMetadata.class)
-                .forEach(it ->
-                        absent.remove(it.getKind() + " " + it.getMetadata().getName()));
+        SettingsSet.of(history).all(HasMetadata.class).forEach(it -> absent.add(SettingsSet.key(it)));
+        folder.documents().forEach(it -> absent.remove(it.id()));
         return absent;
     }
 }

@@ -1,13 +1,14 @@
 package dev.holdpoint.cli.recover;
 
+import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.api.RecoverySpec;
 import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
-import dev.holdpoint.cli.install.FolderContents;
-import dev.holdpoint.cli.settings.SettingsInput;
+import dev.holdpoint.cli.folder.FolderSettings;
+import dev.holdpoint.cli.settings.SettingsBuffer;
+import dev.holdpoint.cli.settings.SettingsTree;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.Takeovers;
@@ -23,7 +24,6 @@ import java.util.function.Consumer;
 
 /** The next version of one ChangeRepository: the state that each of its stacks starts from on the new cluster. */
 final class TakeoverDraft {
-
     /**
      * The stacks that the user named.
      *
@@ -35,6 +35,7 @@ final class TakeoverDraft {
 
     private final ChangeRepository repository;
     private final Path file;
+    private final ApproverRoster people;
     private final Decisions decisions;
     private final Consumer<String> say;
     private final List<RepositorySpec> versions;
@@ -46,13 +47,14 @@ final class TakeoverDraft {
 
     /** Reads the ledger and the copies, and prints one line for each stack. Writes nothing. */
     TakeoverDraft(
-            FolderContents folder,
+            FolderSettings folder,
             ChangeRepository repository,
             RecoverySource source,
             Decisions decisions,
             Consumer<String> say) {
         this.repository = repository;
         this.file = folder.fileOf(repository);
+        this.people = folder.all(ApproverRoster.class).getFirst();
         this.decisions = decisions;
         this.say = say;
         LedgerProof.Result.Sound ledger = source.ledger(repository);
@@ -67,8 +69,7 @@ final class TakeoverDraft {
                         + " it was deleted on purpose."));
         versions = Takeovers.versions(ledger.history());
         if (isAmendment() && versions.getLast().recovery == null) {
-            throw new UserError(
-                    Exit.BAD_INPUT, "the ledger's ChangeRepository has no takeover to amend; leave out --amend");
+            throw UserError.badInput("the ledger's ChangeRepository has no takeover to amend; leave out --amend");
         }
         boolean lostRepository = settings.hasLostRepository();
         List<RepositorySpec> lostCluster = ofLostCluster();
@@ -181,7 +182,7 @@ final class TakeoverDraft {
     }
 
     /** Writes the draft with these public keys. A file that says the same already keeps its signatures. */
-    void write(SettingsInput input, String operatorKey, String attestorKey) {
+    void write(String operatorKey, String attestorKey) {
         CanonicalSettings texts = new CanonicalSettings();
         SettingsDocument before = texts.document(repository);
         RepositorySpec spec = repository.getSpec();
@@ -192,7 +193,9 @@ final class TakeoverDraft {
         if (texts.document(repository).fingerprint().equals(before.fingerprint())) {
             say.accept(file + " is prepared already, and keeps its signatures.");
         } else {
-            RepositoryFileEdit.write(input, file, repository.getMetadata().getName(), spec);
+            SettingsTree tree = new SettingsTree(file.getParent(), SettingsBuffer.readAll(file), people);
+            tree.put(texts.unsigned(repository, spec.version));
+            SettingsBuffer.save(tree.touched());
             say.accept("Wrote version " + spec.version + " of " + file + ".");
         }
     }

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.settings;
 
 import dev.holdpoint.api.ApproverRoster;
-import dev.holdpoint.cli.check.InputFiles;
-import dev.holdpoint.cli.check.PlanOptions;
+import dev.holdpoint.cli.InputFiles;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.SignaturePolicy;
@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * @param basis why this roster was chosen
  *
  */
-record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
-    enum Basis {
+public record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
+    public enum Basis {
         /** It is taken to be in force. */
         IN_FORCE,
         /** It is a first roster that is itself being signed, by all its members. */
@@ -40,12 +40,13 @@ record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
      * The roster that was named; for an edit of the roster, its previous version; else the only one in the file, its
      * folder or the folder above.
      */
-    static Optional<EditSigners> find(
-            SettingsInput input, Optional<Path> named, Path file, List<SettingsDraft> drafts) {
+    public static Optional<EditSigners> find(Optional<Path> named, Path file, List<SettingsDraft> drafts) {
         if (named.isPresent()) {
-            ApproverRoster object = input.roster(named.get());
+            ApproverRoster object = SettingsReader.roster(named.get());
             return Optional.of(new EditSigners(
-                    new CanonicalSettings().document(object), input.read(named.get(), object), Basis.IN_FORCE));
+                    new CanonicalSettings().document(object),
+                    SettingsReader.read(named.get(), object),
+                    Basis.IN_FORCE));
         }
         Optional<SettingsDraft> own =
                 drafts.stream().filter(draft -> isRoster(draft.document())).findFirst();
@@ -95,29 +96,25 @@ record EditSigners(SettingsDocument document, Roster roster, Basis basis) {
             return text.contains(SignaturePolicy.ROSTER)
                     ? SettingsDraft.documents(text).stream().filter(EditSigners::isRoster)
                     : Stream.empty();
-        } catch (PlanOptions.BadInput e) {
+        } catch (UserError e) {
             return Stream.empty();
         }
     }
 
     /** The user's key in {@code ~/.ssh} whose signature counts. */
-    Optional<UserKey> ownKey(Map<String, String> environment) {
+    public Optional<UserKey> ownKey(Map<String, String> environment) {
         return UserKey.all(environment).stream()
                 .filter(own -> accepts(own.key()))
                 .findFirst();
     }
 
     /** Whether a signature with this key counts. */
-    boolean accepts(SshPublicKey key) {
-        return roster.content().people().stream()
-                .filter(person -> basis == Basis.FIRST
-                        || roster.content().settingsSigners().contains(person.name()))
-                .flatMap(person -> person.keys().stream())
-                .anyMatch(held -> held.key().equals(key));
+    public boolean accepts(SshPublicKey key) {
+        return basis == Basis.FIRST ? roster.nameOf(key).isPresent() : roster.signsSettings(key);
     }
 
     /** Which signatures this document lacks; empty if it has enough. */
-    List<String> missing(SettingsDocument edited) {
+    public List<String> missing(SettingsDocument edited) {
         return standing(edited) instanceof Standing.NotInForce(var reasons) ? reasons : List.of();
     }
 

@@ -7,6 +7,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.cli.init.AdoptCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
-final class AdoptCommandTest {
+final class AdoptCommandTest extends InNewRepository {
     private static final String RESOURCE = "resource \"terraform_data\" \"a\" {}\n";
     private static final String NEEDY = """
             terraform {
@@ -35,16 +36,6 @@ final class AdoptCommandTest {
               sensitive = true
             }
             """;
-
-    @TempDir
-    private Path repository;
-
-    @TempDir
-    private Path out;
-
-    private AdoptRun adopt(String... files) throws IOException {
-        return AdoptRun.of(AdoptRun.write(repository, files), out);
-    }
 
     private Cli text(String... options) {
         return Cli.run(

@@ -6,14 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.check.InputFiles;
+import dev.holdpoint.cli.InputFiles;
 import dev.holdpoint.cli.check.ScanCommand;
+import dev.holdpoint.cli.init.AdoptCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -104,5 +107,20 @@ public record AdoptRun(Path repository, Path folder, int exit, String output, St
             Cli scan = scan(name);
             assertThat(scan.exit()).as(name + ": " + scan.output()).isZero();
         }
+    }
+
+    /** For drafts without the command. */
+    static AdoptOptions options(Optional<AdoptOptions.OutsideModules> modules, LocalValues values, boolean observe) {
+        return new AdoptOptions(
+                "infra",
+                List.of("production"),
+                List.of("ada"),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                modules,
+                values,
+                observe,
+                Map.of());
     }
 }

@@ -11,23 +11,18 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.StackCheckStatus;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.cli.Pause;
+import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.TestUser;
 import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.adopt.SettingsYaml;
-import dev.holdpoint.cli.install.InstallFolder;
+import dev.holdpoint.cli.admin.SettingsInGit;
+import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.state.StateCli;
-import dev.holdpoint.controller.settings.SettingsReporter;
-import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.Installation;
 import dev.holdpoint.ports.StackCheck;
-import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
-import dev.holdpoint.settings.CanonicalSettings;
-import dev.holdpoint.settings.PendingSettings;
+import dev.holdpoint.settings.edit.SettingsYaml;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -84,13 +79,7 @@ final class ObservedShop implements AutoCloseable {
         folder = new InstallFolder(ada.home().resolve("holdpoint"));
         Files.createDirectories(folder.stacks());
         Files.writeString(folder.values(), "");
-        Files.writeString(
-                folder.roster(),
-                SettingsYaml.document(
-                        List.of(),
-                        "ApproverRoster",
-                        "people",
-                        world.shop.roster(1).getSpec()));
+        Files.writeString(folder.roster(), SettingsInGit.yaml(world.shop.roster(1)));
         Files.writeString(
                 file(),
                 SettingsYaml.document(List.of("Our shop."), "InfrastructureStack", Shop.STACK, stack().getSpec()));
@@ -224,7 +213,7 @@ final class ObservedShop implements AutoCloseable {
                 () -> Cli.run(new CutoverCommand(withEngine), words.toArray(String[]::new)),
                 Thread.ofPlatform()::start);
         while (!command.isDone()) {
-            Pause.of(Duration.ofMillis(50));
+            Poller.pause(Duration.ofMillis(50));
             List<String> writes = world.kube.writes();
             if (writes.stream().anyMatch(it -> it.endsWith("/changerepositories/infra"))) {
                 auditForge();
@@ -243,16 +232,7 @@ final class ObservedShop implements AutoCloseable {
     }
 
     private void reconcile() {
-        new SettingsRecorder(
-                        world.kube.client(),
-                        world.ports(),
-                        repository -> new GitLedger(
-                                world.ports().repositories().apply(repository),
-                                world.shop.root(),
-                                world.shop.key("attestor")),
-                        new PendingSettings(new CanonicalSettings(), world.shop.root()))
-                .record();
-        new SettingsReporter(world.kube.client(), Lister.uncached(world.kube.client()), world.ports()).report();
+        new SettingsInGit(world).deliver();
         InfrastructureStack stack = stack();
         StackCheck.request(stack)
                 .filter(any -> StackCheck.answer(stack).isEmpty())

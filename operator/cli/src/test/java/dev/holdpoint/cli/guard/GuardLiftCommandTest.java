@@ -9,7 +9,7 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.KnownFolders;
 import dev.holdpoint.cli.Pasted;
 import dev.holdpoint.cli.TestUser;
-import dev.holdpoint.cli.settings.SettingsSignCommand;
+import dev.holdpoint.cli.admin.SettingsSignCommand;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.ShopAtWork;
@@ -162,8 +162,8 @@ final class GuardLiftCommandTest {
                 Files.readString(shop.file())
                         .replace("version: 2", "version: 3")
                         .replace(
-                                "  stack:",
-                                "  - {address: '" + DATABASE + "', until: '2026-11-26T00:00:00Z'}\n  stack:"));
+                                "  lifts:",
+                                "  lifts:\n  - {address: '" + DATABASE + "', until: '2026-11-26T00:00:00Z'}"));
         assertBad("lifts that you have not signed", "y\n", GUARD, DATABASE);
     }
 
