@@ -12,7 +12,6 @@ import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.ledger.VerifyCommand;
-import dev.holdpoint.core.approval.PlanAllowance;
 import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.reconcile.BaseBranchShop;
@@ -104,7 +103,7 @@ final class GiteaPermissionTest extends OnTriggeredStack {
         if (byComment) {
             assertThat(reply("carl", number, "/holdpoint allow " + first)).contains("will be planned");
         } else {
-            people.allow("ada", PlanAllowance.ref("holdpoint/" + name + "/", first) + "ada", first);
+            people.allow("ada", "holdpoint/" + name + "/allow/" + first.substring(0, 12) + "/ada", first);
         }
 
         people.push("ben", "shop/other.tf", "locals { other = 1 }\n");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.e2e.cluster.FileTree;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.git.JGitRepository;
@@ -87,7 +88,7 @@ final class LargeRepositoryBenchTest {
         double applyFetch() {
             Path objects = folder.resolve("apply");
             try (JGitRepository cold = new JGitRepository(
-                    objects, hosted.remote("operator"), RefScope.of("main", "agents", "more-memory"))) {
+                    objects, hosted.remote("operator"), RefScope.of("main", new ChangeId("agents", "more-memory")))) {
                 return seconds(cold::fetch);
             } finally {
                 FileTree.delete(objects);

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
@@ -199,7 +200,7 @@ class GuestBranchesTest {
         scene.git("tag", "-a", "-m", "vote", "holdpoint/payments/other/r1/ada");
         scene.git("tag", "-a", "-m", "one", "v1");
         scene.git("push", "-q", "origin", "--tags");
-        try (JGitRepository repository = open(RefScope.of("main", "payments", "chg"))) {
+        try (JGitRepository repository = open(RefScope.of("main", new ChangeId("payments", "chg")))) {
             Refs seen = repository.fetch();
 
             assertThat(seen.byName())
@@ -223,7 +224,7 @@ class GuestBranchesTest {
         scene.put("infra/shop/later", "more");
         String second = scene.commit("Later");
         scene.git("push", "-q", "origin", "HEAD:refs/heads/agents/work");
-        try (JGitRepository repository = open(RefScope.of("main", "payments", "chg"))) {
+        try (JGitRepository repository = open(RefScope.of("main", new ChangeId("payments", "chg")))) {
             Refs seen = repository.fetch();
             assertThat(repository.holding(seen, "refs/heads/agents/", second)).isEqualTo(new UntrustedRef.Here(second));
             assertThat(repository.holding(seen, "refs/heads/agents/", first)).isEqualTo(new UntrustedRef.Here(first));
@@ -256,7 +257,7 @@ class GuestBranchesTest {
         push("holdpoint/payments/chg", 10);
         scene.git("tag", "-a", "-m", "vote", "holdpoint/payments/chg/r1/ada");
         scene.git("push", "-q", "origin", "holdpoint/payments/chg/r1/ada");
-        try (JGitRepository repository = open(RefScope.of("main", "payments", "chg"))) {
+        try (JGitRepository repository = open(RefScope.of("main", new ChangeId("payments", "chg")))) {
             Refs seen = repository.fetch();
             assertThat(seen.byName()).containsKey("refs/tags/holdpoint/payments/chg/r1/ada");
             assertThat(seen.unread()).containsOnlyKeys("refs/tags/holdpoint/payments/chg/r1/eve");

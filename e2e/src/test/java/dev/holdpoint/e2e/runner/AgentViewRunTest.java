@@ -6,13 +6,13 @@ import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackInventory;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.follow.ReadyCommand;
 import dev.holdpoint.cli.follow.ResourcesCommand;
 import dev.holdpoint.cli.follow.StatusCommand;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.controller.housekeeping.InventoryPublisher;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.MemoryBudget;
@@ -173,7 +173,7 @@ class AgentViewRunTest {
                         command,
                         Stream.concat(
                                         Stream.of(
-                                                ChangeName.of(shop.roles.change())
+                                                ChangeIds.of(shop.roles.change())
                                                         .toString(),
                                                 cluster),
                                         Stream.of(options))

@@ -83,6 +83,8 @@ final class ArchitectureRules {
     private static final String[] DECIDING = {
         "ports..",
         "review.derive..",
+        "review",
+        "review.redaction..",
         "review.text..",
         "review.scan..",
         "settings..",
@@ -187,6 +189,7 @@ final class ArchitectureRules {
                         "review.engine..",
                         "review.catalog..",
                         "review.cel..",
+                        "review",
                         "review.text..",
                         "review.scan..",
                         "settings.edit",
@@ -196,6 +199,7 @@ final class ArchitectureRules {
         rules.put("no cycles", noCycles());
         rules.put("no cycles between packages of one part", noCyclesWithin());
         rules.put("no role knows another one", rolesApart());
+        rules.put("no forge knows another one", forgesApart());
         rules.put("no names that say nothing", names());
         return rules;
     }
@@ -265,6 +269,8 @@ final class ArchitectureRules {
                         root + ".core.verdict..",
                         root + ".review.engine..",
                         root + ".review.derive..",
+                        root + ".review",
+                        root + ".review.redaction..",
                         root + ".review.text..")
                 .should()
                 .accessTargetWhere(DescribedPredicate.describe(
@@ -462,6 +468,12 @@ final class ArchitectureRules {
     /** Each of them verifies the others' work, so shared code belongs in a library module. */
     private ArchRule rolesApart() {
         return slices().matching(root + ".(controller|attestor|runner)..")
+                .should()
+                .notDependOnEachOther();
+    }
+
+    private ArchRule forgesApart() {
+        return slices().matching(root + ".forge.(github|gitlab|gitea)..")
                 .should()
                 .notDependOnEachOther();
     }

@@ -10,10 +10,28 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ModulesTest {
+    /** A string that begins with one of Holdpoint's refs, or contains its full name. {@code holdpoint/A1} is an admission rule. */
+    private static final Pattern REF_LITERAL = Pattern.compile(
+            "\"[+^/']?(holdpoint/(?![A-Z][0-9])|holdpoint-(ledger|settings)[\"/*]|agents/|refs/(heads|tags)/\"|_(pr|applied|allowed|baselines|pause|settings)\\b)"
+                    + "|\".*refs/(holdpoint/|(heads|tags)/(holdpoint|agents/|modules/))");
+
+    /** Classes with such a string that is no ref, or that cannot import {@code core}. */
+    private static final Map<String, String> OTHER_LITERALS = Map.of(
+            "GitSource", "the CRD's pattern",
+            "Forge", "the prefix of labels",
+            "HybridCipher", "the context of a ciphertext",
+            "KnownFolders", "a local file",
+            "RootModuleText", "a key in S3",
+            "RunPlacement", "an admission rule",
+            "RunShape", "an admission rule",
+            "SettingsDocument", "a signature's namespace",
+            "SignedEntry", "a signature's namespace");
+
     private static List<Path> sources(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
@@ -60,5 +78,20 @@ class ModulesTest {
                 .isNotEmpty()
                 .allSatisfy(source ->
                         assertThat(guide).contains("| `" + source.getParent().getFileName() + "` |"));
+    }
+
+    @Test
+    void only_one_class_spells_the_names_of_refs() throws IOException {
+        List<String> spelling = new ArrayList<>();
+        for (Path module : ProjectFolders.inEachModule("src/main/java")) {
+            for (Path file : sources(module)) {
+                if (REF_LITERAL.matcher(Files.readString(file)).find()) {
+                    spelling.add(file.getFileName().toString().replace(".java", ""));
+                }
+            }
+        }
+
+        assertThat(spelling.remove("RefNames")).isTrue();
+        assertThat(spelling).as("classes that must use RefNames").hasSameElementsAs(OTHER_LITERALS.keySet());
     }
 }

@@ -4,9 +4,11 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestStatus;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -175,13 +177,13 @@ public record ChangeFinder(KubernetesClient client, String namespace) {
     }
 
     private static String describe(InfrastructureChange change) {
-        return ChangeName.of(change) + " (stack " + change.getSpec().stacks.getFirst()
+        return ChangeIds.of(change) + " (stack " + change.getSpec().stacks.getFirst()
                 + repository(change).map(it -> " of " + it).orElse("") + ", " + ChangeState.phase(change) + ")";
     }
 
     /** The current version of a change that a command is following. */
     public static InfrastructureChange reread(StateClient cluster, InfrastructureChange change) {
-        ChangeName id = ChangeName.of(change);
+        ChangeId id = ChangeIds.of(change);
         return cluster.change(id.namespace(), id.name())
                 .orElseThrow(() -> UserError.refused("the change " + id + " was deleted"));
     }

@@ -7,6 +7,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.Sentences;
@@ -75,7 +76,7 @@ public final class ChangeState {
     /** The command that hands a planned draft to reviewers; null for any other change. */
     public static String readyCommand(InfrastructureChange change) {
         return change.getSpec().stillDraft() && change.getSpec().source.pullRequest == null && isDrafted(change)
-                ? CommandText.ready(ChangeName.of(change).toString())
+                ? CommandText.ready(ChangeIds.of(change).toString())
                 : null;
     }
 

@@ -3,6 +3,7 @@ package dev.holdpoint.cli;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MemberStatus;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.review.text.DiffBlocks;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public record PlanDiffs(StateClient cluster) {
         Map<String, DiffBlocks> diffs = byHeading(change);
         if (diffs.isEmpty()) {
             throw UserError.badInput(
-                    ChangeName.of(change) + " has no diff: it has no plan, changes nothing, or has ended");
+                    ChangeIds.of(change) + " has no diff: it has no plan, changes nothing, or has ended");
         }
         String more = diffs.values().stream().anyMatch(DiffBlocks::isShortened)
                 ? "The status has only a part of this large plan; the review has all of it."
@@ -41,7 +42,7 @@ public record PlanDiffs(StateClient cluster) {
         diffs.values().removeIf(diff -> diff.blocks().isEmpty());
         if (diffs.isEmpty()) {
             throw UserError.badInput(
-                    "the diff of " + ChangeName.of(change) + " has no resource " + Sentences.visible(address) + ". "
+                    "the diff of " + ChangeIds.of(change) + " has no resource " + Sentences.visible(address) + ". "
                             + (more.isEmpty() ? "Write the address as the diff does." : more));
         }
         return joined(diffs, OF_A_RESOURCE) + (more.isEmpty() ? "" : "\n  # " + more);

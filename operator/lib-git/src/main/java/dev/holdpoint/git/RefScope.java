@@ -41,11 +41,10 @@ public record RefScope(List<String> names, List<String> prefixes, boolean shallo
     }
 
     /** What one change needs: the base branch, the ledger, its own branch, its votes, and modules that its stack may list. */
-    public static RefScope of(String baseBranch, String namespace, String change) {
-        ChangeId id = new ChangeId(namespace, change);
+    public static RefScope of(String baseBranch, ChangeId change) {
         return new RefScope(
-                List.of(RefNames.HEADS + baseBranch, RefNames.LEDGER, RefNames.branchRef(id), RefNames.APPLIED),
-                List.of(RefNames.MODULES, RefNames.tags(id)),
+                List.of(RefNames.HEADS + baseBranch, RefNames.LEDGER, RefNames.branchRef(change), RefNames.APPLIED),
+                List.of(RefNames.MODULES, RefNames.tags(change)),
                 true);
     }
 

@@ -3,6 +3,7 @@ package dev.holdpoint.git;
 import static dev.holdpoint.git.ServedHistory.MAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.git.ServedHistory.Server;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.UntrustedRef;
@@ -29,7 +30,7 @@ class FetchDepthTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void the_fetched_objects_do_not_grow_with_the_history(boolean role) throws IOException {
-        RefScope scope = role ? ROLE : RefScope.of("main", "payments", "chg");
+        RefScope scope = role ? ROLE : RefScope.of("main", new ChangeId("payments", "chg"));
 
         assertThat(fetchedForAChange(scope, 400))
                 .isEqualTo(fetchedForAChange(scope, 20))

@@ -3,6 +3,7 @@ package dev.holdpoint.git;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.UntrustedRef;
@@ -95,7 +96,7 @@ class UntrustedRefsTest {
                 new GitRemote("https://git", Optional.empty(), Optional.empty(), Optional.empty(), full()),
                 store,
                 this::answer,
-                RefScope.of("main", "payments", "chg"),
+                RefScope.of("main", new ChangeId("payments", "chg")),
                 (ref, came, most) -> List.of(),
                 new FollowedRefs(() -> 0));
 

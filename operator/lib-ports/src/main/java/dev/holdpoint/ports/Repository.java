@@ -18,15 +18,6 @@ import java.util.function.Predicate;
  */
 public interface Repository {
 
-    /** Change commits that may not be on a branch yet. No forge starts CI for these refs. */
-    String HELD = "refs/holdpoint/";
-
-    /** The branches on which the CLI drafts edits of settings, as short names. */
-    String SETTINGS_BRANCHES = "holdpoint-settings/";
-
-    /** A ref below this asks the operator to open the pull request of the settings branch with the same name. */
-    String SETTINGS_REQUESTS = HELD + "_settings/";
-
     /** Most paths that {@link #touched} tells; one more says that there are others. */
     int MAX_TOUCHED = 100_000;
 

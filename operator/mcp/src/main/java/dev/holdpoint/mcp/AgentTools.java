@@ -2,7 +2,6 @@ package dev.holdpoint.mcp;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
@@ -16,6 +15,7 @@ import dev.holdpoint.cli.follow.ResourceListing;
 import dev.holdpoint.cli.propose.ProposalRequest;
 import dev.holdpoint.cli.propose.Proposer;
 import dev.holdpoint.mcp.ToolResults.ChangeResult;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Unavailable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,7 +149,7 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
             InfrastructureChange draft = changes.read(asked.change());
             changes.markReady(draft);
             ChangeReport report =
-                    changes.await(ChangeName.of(draft).toString(), ChangeFollower.Until.planned, left(end));
+                    changes.await(ChangeIds.of(draft).toString(), ChangeFollower.Until.planned, left(end));
             return withDiff(changes, report.change(), List.of());
         });
     }

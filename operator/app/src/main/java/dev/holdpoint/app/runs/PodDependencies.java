@@ -4,6 +4,7 @@ import dev.holdpoint.app.credentials.GitLogins;
 import dev.holdpoint.app.credentials.ReaderLogin;
 import dev.holdpoint.app.process.PodHttpClients;
 import dev.holdpoint.app.roles.Adapters;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.git.GitRemote;
@@ -112,7 +113,7 @@ public final class PodDependencies implements RunDependencies {
                 reader,
                 paths.gitObjects(),
                 Duration.ZERO,
-                spec -> RefScope.of(spec.getSpec().baseBranch, namespace, change),
+                spec -> RefScope.of(spec.getSpec().baseBranch, new ChangeId(namespace, change)),
                 GitRemote.Limits.USUAL);
     }
 

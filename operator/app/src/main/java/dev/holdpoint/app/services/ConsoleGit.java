@@ -6,8 +6,8 @@ import dev.holdpoint.app.credentials.CredentialEntry;
 import dev.holdpoint.app.credentials.MountedSecret;
 import dev.holdpoint.app.credentials.SecretDecryption;
 import dev.holdpoint.console.data.GitMirrors;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
@@ -26,7 +26,7 @@ import java.util.function.Function;
 /** Opens repositories for the console, with the read-only credential that its Secret has for exactly that URL. */
 final class ConsoleGit implements Function<ChangeRepository, GitMirrors.Access>, AutoCloseable {
     private static final String SECRET = "console-git";
-    private static final RefScope SCOPE = new RefScope(List.of(LedgerFolder.BRANCH), List.of("refs/heads/holdpoint/"));
+    private static final RefScope SCOPE = new RefScope(List.of(RefNames.LEDGER), List.of(RefNames.OWN_BRANCHES));
 
     private final Optional<MountedSecret> secret;
     private final Path folder;

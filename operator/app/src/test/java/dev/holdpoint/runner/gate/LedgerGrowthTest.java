@@ -3,6 +3,7 @@ package dev.holdpoint.runner.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
@@ -63,7 +64,9 @@ class LedgerGrowthTest {
             shop.name(ShopAtWork.POD);
             Path objects = folder.resolve("pod");
             try (JGitRepository source = new JGitRepository(
-                    objects, GitShop.originOf(world.clone), RefScope.of("main", "agents", "more-memory"))) {
+                    objects,
+                    GitShop.originOf(world.clone),
+                    RefScope.of("main", new ChangeId("agents", "more-memory")))) {
                 AtomicInteger signatures = new AtomicInteger();
                 Repository repository = counting(source, signatures);
                 LedgerReader ledger = new GitLedgerReader(

@@ -3,7 +3,6 @@ package dev.holdpoint.cli.approval;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PermissionStatus;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
@@ -12,6 +11,8 @@ import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.core.approval.PlanAllowance;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Stalled;
@@ -57,7 +58,7 @@ public final class AllowCommand extends CliCommand {
             throw UserError.badInput("--commit takes at least the first 12 digits of the commit's ID");
         }
         TagSigner signer = signing.signer(user);
-        ChangeName name = ChangeResolver.of(signer.remote(), terminal).unallowed(change);
+        ChangeId name = ChangeResolver.of(signer.remote(), terminal).unallowed(change);
         GitWork git = signer.remote().git();
         String commit = changeCommit(git, signer.remote().fetch(name));
         showEdits(git, commit);
@@ -83,7 +84,7 @@ public final class AllowCommand extends CliCommand {
     }
 
     /** Empty if the cluster cannot be read: approvers need no account there. */
-    private Optional<PermissionStatus> permission(ChangeName name, String commit) {
+    private Optional<PermissionStatus> permission(ChangeId name, String commit) {
         ChangeStatus status;
         try (StateClient client = cluster.connect()) {
             status = client.change(name.namespace(), name.name())
@@ -113,7 +114,7 @@ public final class AllowCommand extends CliCommand {
         }
     }
 
-    private void confirm(ChangeName name, String commit) {
+    private void confirm(ChangeId name, String commit) {
         if (read == null ? terminal.confirms("Allow this commit to be planned?") : commit.startsWith(read)) {
             return;
         }
@@ -122,9 +123,9 @@ public final class AllowCommand extends CliCommand {
                 + CommandText.allow(name.toString(), commit) + signing.flags() + cluster.flags());
     }
 
-    private static String sign(TagSigner signer, ChangeName name, String commit) {
-        String prefix = "refs/tags/" + name.branch() + "/";
-        String own = PlanAllowance.ref(prefix, commit) + signer.person();
+    private static String sign(TagSigner signer, ChangeId name, String commit) {
+
+        String own = RefNames.allowTags(name, commit) + signer.person();
         String ref = own;
         // An earlier tag may not have counted, and the forge may protect it from being replaced.
         for (int n = 2; signer.remote().has(ref); n++) {
@@ -134,6 +135,6 @@ public final class AllowCommand extends CliCommand {
                 List.of(ref),
                 commit,
                 "allow\n",
-                tag -> PlanAllowance.signature(prefix, commit, tag).problem());
+                tag -> PlanAllowance.signature(name, commit, tag).problem());
     }
 }

@@ -63,6 +63,6 @@ record DataLossPrompt(List<ApprovalStatement> plans, List<String> given, UnaryOp
     }
 
     private static String name(ApprovalStatement plan) {
-        return plan.subject().namespace() + "/" + plan.subject().name();
+        return plan.subject().id().toString();
     }
 }

@@ -102,7 +102,7 @@ public final class PauseCommand extends CliCommand {
                         : Stream.empty())
                 .map(order -> order.template().subject())
                 .filter(change -> !ledger.ended(change.uid()))
-                .map(change -> change.namespace() + "/" + change.name());
+                .map(change -> change.id().toString());
     }
 
     /** The tag's target. It has no files and no parents, so it starts no CI and costs the roles no fetch of a history. */

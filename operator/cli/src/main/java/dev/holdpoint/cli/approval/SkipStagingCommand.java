@@ -1,12 +1,13 @@
 package dev.holdpoint.cli.approval;
 
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.StagingSkip;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,11 +38,11 @@ public final class SkipStagingCommand extends CliCommand {
     @Override
     protected int run() {
         TagSigner signer = signing.signer(user);
-        ChangeName name = ChangeResolver.of(signer.remote(), terminal).one(change);
+        ChangeId name = ChangeResolver.of(signer.remote(), terminal).one(change);
         String head = signer.remote().fetch(name);
         ApprovalStatement round = signer.remote().round(name, head);
         String ref = StagingSkip.ref(round) + signer.person();
-        String tag = ref.substring("refs/tags/".length());
+        String tag = RefNames.shortName(ref);
         if (signer.remote().has(ref)) {
             terminal.say("The tag " + tag + " is there already; nothing was pushed.");
             return Exit.DONE;

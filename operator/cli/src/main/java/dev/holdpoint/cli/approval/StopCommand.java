@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.approval;
 
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
@@ -10,6 +9,7 @@ import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.InterventionRequest.Action;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
@@ -53,7 +53,7 @@ public final class StopCommand extends CliCommand {
         super(user);
     }
 
-    private record Apply(ChangeName name, PlanApproved order) {
+    private record Apply(ChangeId name, PlanApproved order) {
         String uid() {
             return order.template().subject().uid();
         }
@@ -76,7 +76,7 @@ public final class StopCommand extends CliCommand {
     protected int run() {
         String reason = options.reason();
         TagSigner signer = options.signing.signer(user);
-        List<ChangeName> names = ChangeResolver.of(signer.remote(), terminal).all(change);
+        List<ChangeId> names = ChangeResolver.of(signer.remote(), terminal).all(change);
         History ledger = signer.remote().ledger();
         List<Apply> applies = names.stream()
                 .flatMap(name -> apply(name, ledger).stream())
@@ -106,14 +106,12 @@ public final class StopCommand extends CliCommand {
     }
 
     /** The newest order of the change with this name, unless that change has ended. */
-    private static Optional<Apply> apply(ChangeName name, History ledger) {
+    private static Optional<Apply> apply(ChangeId name, History ledger) {
         return ledger.proven().reversed().stream()
                 .map(Proven::fact)
                 .filter(PlanApproved.class::isInstance)
                 .map(PlanApproved.class::cast)
-                .filter(order -> name.equals(new ChangeName(
-                        order.template().subject().namespace(),
-                        order.template().subject().name())))
+                .filter(order -> name.equals(order.template().subject().id()))
                 .findFirst()
                 .map(order -> new Apply(name, order))
                 .filter(apply -> !ledger.ended(apply.uid()));

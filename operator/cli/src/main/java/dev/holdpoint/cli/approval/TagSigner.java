@@ -8,6 +8,7 @@ import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
@@ -29,8 +30,6 @@ import java.util.stream.Stream;
 record TagSigner(ChangeRemote remote, String person, Optional<String> key, Optional<Roster> roster) {
     /** The exit code of {@code git push} when the server answered and refused. */
     private static final int REJECTED = 1;
-
-    private static final String TAGS = "refs/tags/";
 
     /**
      * A tag to be signed.
@@ -68,7 +67,7 @@ record TagSigner(ChangeRemote remote, String person, Optional<String> key, Optio
     }
 
     private static List<String> names(List<String> refs) {
-        return refs.stream().map(ref -> ref.substring(TAGS.length())).toList();
+        return refs.stream().map(ref -> ref.substring(RefNames.TAGS.length())).toList();
     }
 
     private void create(Unsigned tag) {

@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.approval;
 
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
@@ -9,6 +8,7 @@ import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.review.text.PlanSummary;
@@ -81,10 +81,10 @@ public final class VoteCommand extends CliCommand {
     @Override
     protected int run() {
         TagSigner signer = signing.signer(user);
-        Map<ChangeName, String> heads = signer.remote().fetchAll(resolve(ChangeResolver.of(signer.remote(), terminal)));
-        List<ChangeName> names = covered(heads, signer.remote());
+        Map<ChangeId, String> heads = signer.remote().fetchAll(resolve(ChangeResolver.of(signer.remote(), terminal)));
+        List<ChangeId> names = covered(heads, signer.remote());
         List<CombinedStatement.Section> rounds = new ArrayList<>();
-        for (ChangeName name : names) {
+        for (ChangeId name : names) {
             Published preview = read(name, heads.get(name), signer.remote());
             terminal.note(preview.review());
             if (!preview.refusedBy().isEmpty()) {
@@ -123,12 +123,12 @@ public final class VoteCommand extends CliCommand {
     }
 
     /** A stack of a pull request may get its plan only after the others are applied. The digest shows that it is not meant. */
-    private List<ChangeName> covered(Map<ChangeName, String> heads, ChangeRemote remote) {
-        List<ChangeName> all = List.copyOf(heads.keySet());
+    private List<ChangeId> covered(Map<ChangeId, String> heads, ChangeRemote remote) {
+        List<ChangeId> all = List.copyOf(heads.keySet());
         if (plan == null || changes.size() > 1 || all.size() == 1) {
             return all;
         }
-        List<ChangeName> planned =
+        List<ChangeId> planned =
                 all.stream().filter(it -> remote.hasRound(it, heads.get(it))).toList();
         if (planned.isEmpty()) {
             return all;
@@ -148,7 +148,7 @@ public final class VoteCommand extends CliCommand {
         }
     }
 
-    private Published read(ChangeName name, String head, ChangeRemote remote) {
+    private Published read(ChangeId name, String head, ChangeRemote remote) {
         ApprovalStatement round = remote.round(name, head);
         String page = head + ":" + name.folder();
         List<String> rules = PlanSummary.refusedBy(remote.git().bytes("show", page + "plan.json"))
@@ -161,8 +161,8 @@ public final class VoteCommand extends CliCommand {
         return exit;
     }
 
-    private List<ChangeName> resolve(ChangeResolver resolver) {
-        List<ChangeName> names =
+    private List<ChangeId> resolve(ChangeResolver resolver) {
+        List<ChangeId> names =
                 changes.stream().flatMap(given -> resolver.all(given).stream()).toList();
         if (names.size() > PlanGroup.MAX_STACKS || Set.copyOf(names).size() < names.size()) {
             throw UserError.badInput("name at most " + PlanGroup.MAX_STACKS + " changes, and each of them once");
@@ -171,7 +171,7 @@ public final class VoteCommand extends CliCommand {
     }
 
     /** Why the voter has not shown that they looked at this plan; empty if they have. */
-    private Optional<String> confirm(ChangeName name, ApprovalStatement template) {
+    private Optional<String> confirm(ChangeId name, ApprovalStatement template) {
         String prompt = "%s round %d (tier %s) has Plan-SHA256 %s. Type its first 12 digits to %s: "
                 .formatted(
                         name,

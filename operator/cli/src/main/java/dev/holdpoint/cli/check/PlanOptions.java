@@ -11,6 +11,8 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.apply.Calendar;
 import dev.holdpoint.core.approval.Electorate;
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.StateReading;
@@ -222,7 +224,7 @@ public final class PlanOptions {
                 file.spec().title,
                 file.spec().reasoning,
                 file.spec().requester,
-                "holdpoint/" + namespace + "/" + file.name());
+                RefNames.branch(new ChangeId(namespace, file.name())));
     }
 
     private Map<String, GuardSpec> guards(Optional<String> stackName) {

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.ci;
 
 import dev.holdpoint.cli.adopt.YamlValue;
 import dev.holdpoint.cli.ci.CiFinding.CiRemedy;
+import dev.holdpoint.core.change.RefNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -61,7 +62,7 @@ record ActionsWorkflow(YamlValue workflow) {
         jobs.entries().forEach((name, job) -> {
             if (job.get("if")
                     .text()
-                    .filter(condition -> condition.contains("'holdpoint/"))
+                    .filter(condition -> condition.contains("'" + RefNames.OWN))
                     .isPresent()) {
                 return;
             }

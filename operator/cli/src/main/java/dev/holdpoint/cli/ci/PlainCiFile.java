@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.ci;
 
 import dev.holdpoint.cli.ci.CiFinding.CiRemedy;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.kubernetes.Namespaces;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ record PlainCiFile(Pattern paths, CiRemedy remedy) {
             "Remove these steps at the cutover, unless they have no credentials. Until then, skip them for branches and pull requests from holdpoint/**.",
             "");
 
-    private static final String AGENTS = "holdpoint/" + Namespaces.AGENTS + "/*";
+    private static final String AGENTS = RefNames.OWN + Namespaces.AGENTS + "/*";
 
     private static final List<PlainCiFile> KINDS = List.of(
             new PlainCiFile(

@@ -1,15 +1,15 @@
 package dev.holdpoint.cli.clone;
 
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignaturePolicy;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SettingsRecorded;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.CanonicalSettings;
@@ -30,22 +30,23 @@ public record ChangeRemote(Clone local, String name) {
     }
 
     /** The head of the change's branch, or its commit while that waits for permission and is on no branch. */
-    public String fetch(ChangeName change) {
-        return fetch(change.branch())
-                .or(() -> fetch(Repository.HELD + change, "refs/holdpoint-remotes/" + name + "/" + change))
+    public String fetch(ChangeId change) {
+        return fetch(RefNames.branch(change))
+                .or(() -> fetch(RefNames.held(change), "refs/holdpoint-remotes/" + name + "/" + change))
                 .orElseThrow(() -> UserError.badInput("there is no change " + change + " at " + name
                         + "; it has ended, has no branch yet, or has another name"));
     }
 
     /** The same for several changes, in their order. One fetch is enough if each has a branch. */
-    public Map<ChangeName, String> fetchAll(List<ChangeName> changes) {
-        Stream<String> specs = changes.stream().map(it -> "+refs/heads/" + it.branch() + ":" + tracking(it.branch()));
+    public Map<ChangeId, String> fetchAll(List<ChangeId> changes) {
+        Stream<String> specs =
+                changes.stream().map(it -> "+" + RefNames.branchRef(it) + ":" + tracking(RefNames.branch(it)));
         boolean fetched = changes.size() > 1
                 && git().succeeds(Stream.concat(Stream.of("fetch", "-q", name), specs)
                         .toArray(String[]::new));
-        Map<ChangeName, String> heads = new LinkedHashMap<>();
-        changes.forEach(it ->
-                heads.put(it, fetched ? local.commit(tracking(it.branch())).orElseThrow() : fetch(it)));
+        Map<ChangeId, String> heads = new LinkedHashMap<>();
+        changes.forEach(it -> heads.put(
+                it, fetched ? local.commit(tracking(RefNames.branch(it))).orElseThrow() : fetch(it)));
         return heads;
     }
 
@@ -55,7 +56,7 @@ public record ChangeRemote(Clone local, String name) {
 
     /** The head of a branch, by its short name; empty if the remote has none. */
     public Optional<String> fetch(String branch) {
-        return fetch("refs/heads/" + branch, tracking(branch));
+        return fetch(RefNames.HEADS + branch, tracking(branch));
     }
 
     private Optional<String> fetch(String ref, String tracked) {
@@ -74,12 +75,12 @@ public record ChangeRemote(Clone local, String name) {
         return git().succeeds("ls-remote", "-q", "--exit-code", name, ref);
     }
 
-    public boolean hasRound(ChangeName change, String head) {
+    public boolean hasRound(ChangeId change, String head) {
         return git().succeeds("cat-file", "-e", head + ":" + change.folder() + "APPROVE.txt");
     }
 
     /** The statement of the round that is published at this head. */
-    public ApprovalStatement round(ChangeName change, String head) {
+    public ApprovalStatement round(ChangeId change, String head) {
         String file = head + ":" + change.folder() + "APPROVE.txt";
         if (!hasRound(change, head)) {
             if (git().succeeds("cat-file", "-e", head + ":" + change.folder() + "REVIEW.md")) {
@@ -96,8 +97,7 @@ public record ChangeRemote(Clone local, String name) {
         }
         return switch (ApprovalStatement.parse(git().bytes("show", file))) {
             case Parsed.Ok<ApprovalStatement>(var round)
-            when change.equals(
-                    new ChangeName(round.subject().namespace(), round.subject().name())) -> round;
+            when change.equals(round.subject().id()) -> round;
             case Parsed.Ok<ApprovalStatement> other ->
                 throw UserError.badInput("APPROVE.txt of " + change + " names another change");
             case Parsed.Bad<ApprovalStatement>(var why) ->
@@ -110,7 +110,7 @@ public record ChangeRemote(Clone local, String name) {
      * cluster decides whether a signature counts.
      */
     public Optional<Roster> roster() {
-        return fetch(LedgerFolder.BRANCH.substring("refs/heads/".length()))
+        return fetch(RefNames.LEDGER_BRANCH)
                 .flatMap(commit -> rosterEntry(commit)
                         .or(() -> new LedgerInClone(local, commit)
                                 .recent()
@@ -119,7 +119,7 @@ public record ChangeRemote(Clone local, String name) {
 
     /** The ledger from its last checkpoint on, fetched now. Its signatures are not verified: the cluster decides what counts. */
     public History ledger() {
-        String commit = fetch(LedgerFolder.BRANCH.substring("refs/heads/".length()))
+        String commit = fetch(RefNames.LEDGER_BRANCH)
                 .orElseThrow(() -> UserError.badInput(name
                         + " has no branch holdpoint-ledger; go to a clone of the repository that Holdpoint manages"));
         return new LedgerInClone(local, commit)
@@ -147,7 +147,7 @@ public record ChangeRemote(Clone local, String name) {
 
     /** Whether the ledger, fetched now, records the end of all changes with these UIDs. */
     public boolean haveEnded(List<String> uids) {
-        return fetch(LedgerFolder.BRANCH.substring("refs/heads/".length()))
+        return fetch(RefNames.LEDGER_BRANCH)
                 .flatMap(commit -> new LedgerInClone(local, commit).recent())
                 .filter(ledger -> uids.stream().allMatch(ledger::ended))
                 .isPresent();

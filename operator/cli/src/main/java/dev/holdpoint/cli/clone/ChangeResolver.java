@@ -1,9 +1,10 @@
 package dev.holdpoint.cli.clone;
 
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.PullRequestName;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.text.NameList;
 import dev.holdpoint.kubernetes.Namespaces;
 import java.util.ArrayList;
@@ -30,8 +31,7 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
     /** The help for an argument that this class resolves. */
     public static final String CHANGE = "NAME or NAMESPACE/NAME of the change, or its pull request's number or URL";
 
-    private static final String BRANCHES = "refs/heads/holdpoint/";
-    private static final String UNALLOWED = "refs/holdpoint/";
+    private static final Pattern PART = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
     private static final Pattern TRAILER = Pattern.compile("^Holdpoint-Change: (\\S+)$", Pattern.MULTILINE);
     private static final Pattern HTTP = Pattern.compile("https?://(?:[^/]*@)?(.+)");
     private static final Pattern SSH =
@@ -42,30 +42,41 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
         return new ChangeResolver(remote.local(), remote.name(), terminal::note);
     }
 
+    /** Parses {@code namespace/name}, or the name alone of a change in the agents' namespace. */
+    public static ChangeId byName(String text) {
+        return ChangeId.parse(text.contains("/") ? text : Namespaces.AGENTS + "/" + text)
+                .filter(id -> PART.matcher(id.namespace()).matches()
+                        && PART.matcher(id.name()).matches())
+                .orElseThrow(
+                        () -> UserError.badInput(
+                                "'" + text
+                                        + "' names no change; write it as namespace/name, as in payments/chg-7f3a, or give its pull request's number or URL"));
+    }
+
     /** The named change, or the open changes of a pull request: one for each stack. */
-    public List<ChangeName> all(String given) {
+    public List<ChangeId> all(String given) {
         return resolve(given, false, (changes, refs) -> changes);
     }
 
     /** Like {@link #all}, but empty while the pull request has no open change. */
-    public List<ChangeName> allSoFar(String given) {
+    public List<ChangeId> allSoFar(String given) {
         return find(given, false, (changes, refs) -> changes);
     }
 
     /** Whether the name is that of one among several changes of a pull request. */
-    public static boolean isOneOfSeveral(ChangeName change) {
+    public static boolean isOneOfSeveral(ChangeId change) {
         return change.name().matches("pr-[0-9]+-[0-9]+-[-a-z0-9]+-[0-9a-f]{8}");
     }
 
-    public ChangeName one(String given) {
+    public ChangeId one(String given) {
         return resolve(given, false, (changes, refs) -> single(changes)).getFirst();
     }
 
     /** Like {@link #one}, but of several stacks' changes it takes the one that waits for permission. */
-    public ChangeName unallowed(String given) {
+    public ChangeId unallowed(String given) {
         return resolve(given, false, (changes, refs) -> {
-                    List<ChangeName> waiting = changes.stream()
-                            .filter(it -> refs.containsKey(UNALLOWED + it))
+                    List<ChangeId> waiting = changes.stream()
+                            .filter(it -> refs.containsKey(RefNames.held(it)))
                             .toList();
                     return single(waiting.isEmpty() ? changes : waiting);
                 })
@@ -73,13 +84,13 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
     }
 
     /** Like {@link #one}, but also finds a change that has ended. The caller has fetched the ledger. */
-    public ChangeName openOrEnded(String given) {
+    public ChangeId openOrEnded(String given) {
         return resolve(given, true, (changes, refs) -> single(changes)).getFirst();
     }
 
-    private List<ChangeName> resolve(
-            String given, boolean ended, BiFunction<List<ChangeName>, Map<String, String>, List<ChangeName>> choice) {
-        List<ChangeName> found = find(given, ended, choice);
+    private List<ChangeId> resolve(
+            String given, boolean ended, BiFunction<List<ChangeId>, Map<String, String>, List<ChangeId>> choice) {
+        List<ChangeId> found = find(given, ended, choice);
         if (found.isEmpty()) {
             throw UserError.badInput(PullRequestName.parse(given).orElseThrow() + " has no " + (ended ? "" : "open ")
                     + "change at " + remote + ". It " + (ended ? "" : "has ended, ")
@@ -88,28 +99,29 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
         return found;
     }
 
-    private List<ChangeName> find(
-            String given, boolean ended, BiFunction<List<ChangeName>, Map<String, String>, List<ChangeName>> choice) {
+    private List<ChangeId> find(
+            String given, boolean ended, BiFunction<List<ChangeId>, Map<String, String>, List<ChangeId>> choice) {
         Optional<PullRequestName> named = PullRequestName.parse(given);
         if (named.isEmpty()) {
-            return List.of(ChangeName.given(given));
+            return List.of(byName(given));
         }
         PullRequestName pull = named.get();
         pull.repository().ifPresent(this::demandSame);
         Set<String> recorded = ended ? recorded(pull) : Set.of();
-        String asName = Namespaces.AGENTS + "/" + given;
+        String asName = new ChangeId(Namespaces.AGENTS, given).toString();
         if (recorded.contains(asName) && PullRequestName.mayBeChangeName(given)) {
-            return List.of(ChangeName.given(given));
+            return List.of(byName(given));
         }
         Map<String, String> refs = refs(pull);
         Set<String> open = refs.keySet().stream()
-                .filter(ref -> ref.startsWith(BRANCHES) || ref.startsWith(UNALLOWED))
-                .map(ref -> ref.substring((ref.startsWith(BRANCHES) ? BRANCHES : UNALLOWED).length()))
+                .filter(ref -> ref.startsWith(RefNames.OWN_BRANCHES) || ref.startsWith(RefNames.HELD))
+                .map(ref -> ref.substring(
+                        (ref.startsWith(RefNames.OWN_BRANCHES) ? RefNames.OWN_BRANCHES : RefNames.HELD).length()))
                 .collect(Collectors.toSet());
         if (open.contains(asName) && PullRequestName.mayBeChangeName(given)) {
-            return List.of(ChangeName.given(given));
+            return List.of(byName(given));
         }
-        List<ChangeName> changes = newest(pull, open);
+        List<ChangeId> changes = newest(pull, open);
         if (changes.isEmpty()) {
             changes = ofOwnPullRequest(pull, refs, ended);
         }
@@ -119,13 +131,13 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
         if (changes.isEmpty()) {
             return changes;
         }
-        List<ChangeName> chosen = choice.apply(changes, refs);
+        List<ChangeId> chosen = choice.apply(changes, refs);
         notes.accept("Pull request " + pull.number() + " is the " + (chosen.size() == 1 ? "change " : "changes ")
-                + NameList.of(chosen.stream().map(ChangeName::toString).toList()) + ".");
+                + NameList.of(chosen.stream().map(ChangeId::toString).toList()) + ".");
         return chosen;
     }
 
-    private static List<ChangeName> single(List<ChangeName> changes) {
+    private static List<ChangeId> single(List<ChangeId> changes) {
         if (changes.size() > 1) {
             throw UserError.badInput("the pull request has a change for each of its stacks; name one of them:"
                     + changes.stream().map(change -> "\n  " + change).collect(Collectors.joining()));
@@ -140,8 +152,8 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
                         "ls-remote",
                         "-q",
                         remote,
-                        BRANCHES + "*",
-                        UNALLOWED + "*",
+                        RefNames.OWN_BRANCHES + "*",
+                        RefNames.HELD + "*",
                         heads(pull).getFirst(),
                         heads(pull).getLast())
                 .lines()
@@ -163,17 +175,17 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
     }
 
     /** The operator names the changes of an ordinary pull request {@code pr-NUMBER-SEQUENCE-…}. */
-    private static List<ChangeName> newest(PullRequestName pull, Set<String> changes) {
+    private static List<ChangeId> newest(PullRequestName pull, Set<String> changes) {
         Pattern form = Pattern.compile(
                 Namespaces.AGENTS + "/pr-" + pull.number() + "-([0-9]{1,9})-(?:[-a-z0-9]+-)?[0-9a-f]{8}");
-        TreeMap<Integer, List<ChangeName>> bySequence = new TreeMap<>();
+        TreeMap<Integer, List<ChangeId>> bySequence = new TreeMap<>();
         changes.stream()
                 .sorted()
                 .map(form::matcher)
                 .filter(Matcher::matches)
                 .forEach(name -> bySequence
                         .computeIfAbsent(Integer.valueOf(name.group(1)), any -> new ArrayList<>())
-                        .add(ChangeName.given(name.group())));
+                        .add(byName(name.group())));
         return bySequence.isEmpty() ? List.of() : bySequence.lastEntry().getValue();
     }
 
@@ -181,14 +193,15 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
      * Anyone can put the trailer into a pull request's commit. For a signature, the head must therefore also be that of one of
      * Holdpoint's branches, which are deleted when a change ends.
      */
-    private List<ChangeName> ofOwnPullRequest(PullRequestName pull, Map<String, String> refs, boolean ended) {
+    private List<ChangeId> ofOwnPullRequest(PullRequestName pull, Map<String, String> refs, boolean ended) {
         Optional<String> ref = heads(pull).stream().filter(refs::containsKey).findFirst();
         if (ref.isEmpty()) {
             return List.of();
         }
         String head = refs.get(ref.get());
         Optional<String> branch = refs.keySet().stream()
-                .filter(it -> it.startsWith(BRANCHES) && refs.get(it).equals(head))
+                .filter(it ->
+                        it.startsWith(RefNames.OWN_BRANCHES) && refs.get(it).equals(head))
                 .min(Comparator.naturalOrder());
         if (branch.isEmpty() && !ended) {
             return List.of();
@@ -202,19 +215,19 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
                 .findFirst()
                 .map(ids -> local.git().run("cat-file", "commit", ids[0]))
                 .orElse("");
-        List<ChangeName> named = TRAILER.matcher(message)
+        List<ChangeId> named = TRAILER.matcher(message)
                 .results()
                 .map(it -> it.group(1))
                 .filter(it -> it.matches("[-a-z0-9]+/[-a-z0-9.]+"))
                 .distinct()
-                .map(ChangeName::given)
+                .map(ChangeResolver::byName)
                 .toList();
         // Earlier releases opened the pull request from the change's own branch, whose preview has no such trailer.
         return named.isEmpty()
                 ? branch
-                        .map(it -> it.substring(BRANCHES.length()))
+                        .map(it -> it.substring(RefNames.OWN_BRANCHES.length()))
                         .filter(it -> it.matches("[-a-z0-9]+/[-a-z0-9.]+"))
-                        .map(ChangeName::given)
+                        .map(ChangeResolver::byName)
                         .stream()
                         .toList()
                 : named;

@@ -1,9 +1,9 @@
 package dev.holdpoint.cli.clone;
 
 import dev.holdpoint.cli.host.ProgramCall;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.Stalled;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -70,8 +70,8 @@ public final class Clone {
 
     /** The commit of the ledger's branch: the remote's as last fetched, else the clone's own; empty without one. */
     public Optional<String> ledger(String remote) {
-        String name = LedgerFolder.BRANCH.substring("refs/heads/".length());
-        return commit("refs/remotes/" + remote + "/" + name).or(() -> commit(LedgerFolder.BRANCH));
+        String name = RefNames.LEDGER_BRANCH;
+        return commit("refs/remotes/" + remote + "/" + name).or(() -> commit(RefNames.LEDGER));
     }
 
     /** The commit that a full ref points at. */

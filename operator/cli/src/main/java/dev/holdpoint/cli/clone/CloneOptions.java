@@ -3,9 +3,9 @@ package dev.holdpoint.cli.clone;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.review.text.Sentences;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public final class CloneOptions {
     public void fetchLedger(String otherwise) {
         // A pattern, so that a missing branch is not an error of the fetch.
         GitWork.Result fetched = local().git()
-                .fetch(remote, "+" + LedgerFolder.BRANCH + "*:refs/remotes/" + remote + "/holdpoint-ledger*");
+                .fetch(remote, "+" + RefNames.LEDGER + "*:refs/remotes/" + remote + "/" + RefNames.LEDGER_BRANCH + "*");
         if (fetched.exit() != 0) {
             throw UserError.unavailable("cannot fetch the ledger from " + Sentences.visible(remote) + " ("
                     + Sentences.visible(fetched.said().lines().findFirst().orElse("")) + "). " + otherwise);

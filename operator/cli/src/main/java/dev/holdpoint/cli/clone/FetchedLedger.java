@@ -3,8 +3,8 @@ package dev.holdpoint.cli.clone;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.settings.audit.DecisionAudit;
 import dev.holdpoint.settings.audit.LedgerProof;
 import java.io.IOException;
@@ -27,8 +27,7 @@ public final class FetchedLedger {
      * @throws UserError if it cannot be fetched, or does not verify
      */
     public static Optional<LedgerProof.Result.Sound> of(String url, RepositorySpec repository, Sha256 root) {
-        return fetch(
-                url, repository, LedgerFolder.BRANCH, (clone, commit) -> verified(clone, commit, Optional.of(root)));
+        return fetch(url, repository, RefNames.LEDGER, (clone, commit) -> verified(clone, commit, Optional.of(root)));
     }
 
     /** Reads the head of a branch, given by its full name, in a temporary clone; empty if there is no such branch. */

@@ -3,7 +3,6 @@ package dev.holdpoint.cli.cutover;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
@@ -14,6 +13,7 @@ import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.cli.stateimport.StateFile;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.StateBackend;
 import dev.holdpoint.review.text.Sentences;
 import java.time.ZoneOffset;
@@ -139,7 +139,7 @@ record Cutover(ClusterStack cluster, Workplace user, Waivers waivers, UserTermin
                         ? next(
                                 Exit.HUMANS,
                                 "when the import is approved, run",
-                                "holdpoint wait " + ChangeName.of(change) + user.clusterFlags(),
+                                "holdpoint wait " + ChangeIds.of(change) + user.clusterFlags(),
                                 user.again())
                         : next(Exit.HUMANS, "when the import can be planned, run", user.again());
             }

@@ -3,7 +3,6 @@ package dev.holdpoint.cli.cutover;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeFinder;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
@@ -11,6 +10,7 @@ import dev.holdpoint.cli.follow.ChangeFollower;
 import dev.holdpoint.cli.stateimport.StateFile;
 import dev.holdpoint.cli.stateimport.StateImport;
 import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOperation;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ record CutoverImport(ClusterStack cluster, UserTerminal terminal) {
         } else if (!cluster.await(() -> cluster.stored().isPresent())) {
             throw UserError.unavailable(
                     "the import is approved, and has not stored the state yet; see `holdpoint status "
-                            + ChangeName.of(change) + "`");
+                            + ChangeIds.of(change) + "`");
         }
         return cluster.states()
                 .change(Namespaces.AGENTS, change.getMetadata().getName())
@@ -55,9 +55,9 @@ record CutoverImport(ClusterStack cluster, UserTerminal terminal) {
             } else {
                 new ChangeFollower(cluster.client(), Namespaces.AGENTS)
                         .withdraw(
-                                ChangeName.of(open).toString(),
+                                ChangeIds.of(open).toString(),
                                 "The old backend was written after this import was opened.");
-                terminal.say("The old backend was written after the import " + ChangeName.of(open)
+                terminal.say("The old backend was written after the import " + ChangeIds.of(open)
                         + " was opened, so that import is withdrawn.");
                 terminal.say("Something still applies there: find it and stop it.");
             }

@@ -7,8 +7,8 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.ParentChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.VoteStatus;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
+import dev.holdpoint.ports.ChangeIds;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -70,11 +70,11 @@ final class ChangeFeedback {
             ParentChange parent = source.pullRequest.parent;
             how = parent == null
                     ? "push to the pull request's branch."
-                    : "revise " + parent.namespace + "/" + parent.name + ", which it is a part of.";
+                    : "revise " + ChangeIds.of(parent) + ", which it is a part of.";
         } else if (source.git != null && source.git.commit == null) {
             how = "push to " + source.git.ref + ".";
         } else if (source.files != null) {
-            how = "edit the files and run `holdpoint propose --supersedes " + ChangeName.of(change) + "`.";
+            how = "edit the files and run `holdpoint propose --supersedes " + ChangeIds.of(change) + "`.";
         } else {
             return Optional.empty();
         }

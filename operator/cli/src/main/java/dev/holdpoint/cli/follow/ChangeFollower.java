@@ -5,7 +5,6 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.cli.ChangeFinder;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ClusterOptions;
@@ -14,7 +13,9 @@ import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.propose.ProposalRequest;
 import dev.holdpoint.cli.propose.Proposer;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -89,7 +90,7 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
         InfrastructureChange change = read(given);
         while (!isReached(change, until) && poller.again()) {
             try {
-                change = read(ChangeName.of(change).toString());
+                change = read(ChangeIds.of(change).toString());
                 if (ChangeStanding.of(change) == ChangeStanding.closed) {
                     change = read(given);
                 }
@@ -105,7 +106,7 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
     /** May run past the time limit, because an agent that gets a rejection does not ask again. */
     private InfrastructureChange withReasons(InfrastructureChange rejected) {
         return new Poller(POLL, FEEDBACK_DELAY)
-                .follow(rejected, it -> read(ChangeName.of(it).toString()), it -> !ChangeFeedback.isDue(it));
+                .follow(rejected, it -> read(ChangeIds.of(it).toString()), it -> !ChangeFeedback.isDue(it));
     }
 
     private static boolean isReached(InfrastructureChange change, Until until) {
@@ -127,7 +128,7 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
 
     /** Hands a draft to reviewers. Safe to repeat. The API server decides who may. */
     public void markReady(InfrastructureChange found) {
-        ChangeName change = ChangeName.of(found);
+        ChangeId change = ChangeIds.of(found);
         PullRequestSource pull = found.getSpec().source.pullRequest;
         if (found.getSpec().withdrawal != null || ChangeStanding.of(found) == ChangeStanding.closed) {
             throw UserError.refused(change + " has ended ("
@@ -142,7 +143,7 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
                     pull.parent == null
                             ? change + " follows pull request " + pull.number
                                     + "; mark that as ready for review on the forge"
-                            : change + " is one stack's part of " + pull.parent.namespace + "/" + pull.parent.name
+                            : change + " is one stack's part of " + ChangeIds.of(pull.parent)
                                     + "; mark that change ready");
         }
         ClusterObjects.merge(client, "mark " + change + " ready", found, Map.of("spec", Map.of("draft", false)));
@@ -154,7 +155,7 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
             throw UserError.badInput("give a reason of 1 to " + LONGEST_REASON + " characters");
         }
         InfrastructureChange found = read(given);
-        ChangeName change = ChangeName.of(found);
+        ChangeId change = ChangeIds.of(found);
         Phase phase = ChangeState.phase(found);
         if (List.of(Phase.Applying, Phase.Applied, Phase.Failed, Phase.Merged).contains(phase)) {
             throw UserError.refused(change + " is " + phase + ", so it is too late to withdraw it; "

@@ -9,6 +9,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeStep;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.CloudFormationNotice;
@@ -104,7 +105,7 @@ public record ChangeReport(
         List<QuotedFeedback> feedback = QuotedFeedback.of(written);
         return new ChangeReport(
                 "holdpoint.dev/status/v1",
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName(),
+                ChangeIds.of(change).toString(),
                 change.getSpec().title,
                 change.getSpec().stacks.getFirst(),
                 change.getSpec().askedBy(),

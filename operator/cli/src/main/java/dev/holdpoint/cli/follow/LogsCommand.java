@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.follow;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.Exit;
@@ -12,6 +11,7 @@ import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.KubeRunLogs;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -67,7 +67,7 @@ public final class LogsCommand extends ClusterCommand {
     private void print(ChangeFollower changes, InfrastructureChange change) {
         if (round != null && (round < 1 || round > round(change))) {
             throw UserError.badInput(
-                    ChangeName.of(change) + " has no round " + round + "; its current round is " + round(change));
+                    ChangeIds.of(change) + " has no round " + round + "; its current round is " + round(change));
         }
         boolean earlier = round != null && round < round(change);
         Optional<String> keys = redacted ? Optional.empty() : key.pem().or(() -> clusterKeys(changes));
@@ -135,7 +135,7 @@ public final class LogsCommand extends ClusterCommand {
             boolean last = !RedactedLog.isRunning(change);
             Poller.pause(POLL);
             try {
-                change = changes.read(ChangeName.of(change).toString());
+                change = changes.read(ChangeIds.of(change).toString());
                 show.accept(change);
                 running = !last || RedactedLog.isRunning(change);
                 away = false;

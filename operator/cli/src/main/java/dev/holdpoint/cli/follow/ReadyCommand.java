@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.follow;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.ports.ChangeIds;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -32,7 +32,7 @@ public final class ReadyCommand extends FollowCommand {
         Optional<String> known = changes.diffs().of(draft);
         changes.markReady(draft);
         ChangeReport report =
-                changes.await(ChangeName.of(draft).toString(), ChangeFollower.Until.planned, Duration.ofSeconds(wait));
+                changes.await(ChangeIds.of(draft).toString(), ChangeFollower.Until.planned, Duration.ofSeconds(wait));
         Optional<String> diff = changes.diffs().of(changes.read(report.change()));
         int exit = report(report, diff.filter(any -> !diff.equals(known)));
         return exit == Exit.HUMANS || exit == Exit.UNAVAILABLE ? Exit.DONE : exit;

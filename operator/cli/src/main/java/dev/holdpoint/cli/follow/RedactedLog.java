@@ -8,8 +8,8 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProgressStatus;
 import dev.holdpoint.api.ResourceProgress;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ public record RedactedLog(
         }
         lines.add(ChangeState.statusLine(change));
         return new RedactedLog(
-                ChangeName.of(change).toString(),
+                ChangeIds.of(change).toString(),
                 isRunning(change),
                 lines.stream().map(Sentences::visible).toList());
     }

@@ -3,7 +3,6 @@ package dev.holdpoint.cli.guard;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LiftStatus;
 import dev.holdpoint.cli.ChangeFinder;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
@@ -13,7 +12,9 @@ import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.route.LedgerSettings;
 import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.core.approval.SshPublicKey;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOrigin;
 import dev.holdpoint.review.text.LiftsFile;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A change whose plan lacks lifts. */
-record RefusedChange(ChangeName name, LiftsFile needs) {
+record RefusedChange(ChangeId name, LiftsFile needs) {
     static RefusedChange inCluster(KubernetesClient client, String given) {
         InfrastructureChange change = new ChangeFinder(client, Namespaces.AGENTS).find(given);
         List<LiftStatus> lifts = Optional.ofNullable(change.getStatus())
@@ -31,7 +32,7 @@ record RefusedChange(ChangeName name, LiftsFile needs) {
                 .filter(it -> !it.isEmpty())
                 .orElseThrow(() -> needsNone(change.getMetadata().getName(), "status"));
         return new RefusedChange(
-                ChangeName.of(change),
+                ChangeIds.of(change),
                 new LiftsFile(
                         change.getSpec().stacks.getFirst(),
                         ChangeOrigin.of(change).requested().planAgain(),
@@ -41,7 +42,7 @@ record RefusedChange(ChangeName name, LiftsFile needs) {
     /** Reads the change's review, which the operator must have signed. */
     static RefusedChange inGit(LedgerSettings ledger, String given, UserTerminal terminal) {
         ChangeRemote remote = ledger.remote();
-        ChangeName name = ChangeResolver.of(remote, terminal).one(given);
+        ChangeId name = ChangeResolver.of(remote, terminal).one(given);
         String head = remote.fetch(name);
         String path = name.folder() + LiftsFile.NAME;
         try {

@@ -4,6 +4,7 @@ import static dev.holdpoint.cli.hook.GuardedTools.deny;
 import static dev.holdpoint.cli.hook.ProgramArguments.at;
 
 import dev.holdpoint.cli.hook.HookDenial.Kind;
+import dev.holdpoint.core.change.RefNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -168,7 +169,7 @@ final class PersonalActions {
         String verb = at(operands, 0);
         if (verb.equals("tag")
                 && (arguments.hasLetter('s') || arguments.has("--sign", "-u"))
-                && operands.stream().anyMatch(word -> word.startsWith("holdpoint/"))) {
+                && operands.stream().anyMatch(word -> RefNames.isOwn(word))) {
             return deny(Kind.PERSON, "git tag -s holdpoint/...");
         }
         boolean moves = (verb.equals("update-ref") || (verb.equals("symbolic-ref") && operands.size() > 2))

@@ -4,6 +4,7 @@ import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.core.change.RefNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,7 @@ final class BaseCheckout {
 
     /** Whether an installation has written its ledger to the repository. */
     static boolean hasLedger(RepositorySpec repository, Optional<String> login) {
-        String ref = "refs/heads/holdpoint-ledger";
+        String ref = RefNames.LEDGER;
         try (TemporaryFolder folder = TemporaryFolder.create()) {
             return git(folder, repository, login, "read", "ls-remote", "--heads", repository.url, ref)
                     .lines()

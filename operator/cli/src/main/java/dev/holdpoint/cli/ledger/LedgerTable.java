@@ -108,7 +108,7 @@ final class LedgerTable {
     }
 
     private static String change(ApprovalStatement template) {
-        return template.subject().namespace() + "/" + template.subject().name() + " round " + template.round();
+        return template.subject().id() + " round " + template.round();
     }
 
     private static String runConfig(Sha256 digest) {

@@ -12,6 +12,7 @@ import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.StepResult;
 import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteVerifier;
+import dev.holdpoint.core.change.RefNames;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -80,7 +81,7 @@ public final class VoteVerifyCommand extends CliCommand {
         Roster roster = SettingsReader.read(rosterFile);
         ApprovalStatement template = ApprovalStatement.parse(SettingsReader.bytes(templateFile))
                 .orThrow(reason -> UserError.badInput(templateFile + ": " + reason));
-        String ref = tag.startsWith("refs/") ? tag : "refs/tags/" + tag;
+        String ref = tag.startsWith("refs/") ? tag : RefNames.TAGS + tag;
         SignedTag found = new SignedTag(ref, raw(ref));
         VoteVerifier.Known known = new VoteVerifier.Known(
                 template, Optional.of(roster), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());

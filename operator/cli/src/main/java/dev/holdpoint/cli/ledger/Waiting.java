@@ -6,6 +6,7 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteVerifier;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
@@ -183,8 +184,8 @@ final class Waiting {
         if (refused.review().isPresent()) {
             remedies.add(round.filter(
                             it -> it.template().round() == refused.subject().round())
-                    .map(it -> "take the steps of its review: git show " + it.commit() + ":.holdpoint/changes/"
-                            + refused.subject().change() + "/REVIEW.md")
+                    .map(it -> "take the steps of its review: git show " + it.commit() + ":"
+                            + it.template().subject().id().folder() + "REVIEW.md")
                     .orElse("take the steps of its review, which entry "
                             + entry.entry().number() + " of the ledger holds"));
         }
@@ -225,8 +226,7 @@ final class Waiting {
             lines.add(new Line(
                     Kind.TO_DO,
                     CommandText.approve(
-                            template.subject().namespace() + "/"
-                                    + template.subject().name(),
+                            template.subject().id().toString(),
                             template.pins().plan().hex())));
             next = "approvers";
         }
@@ -271,7 +271,7 @@ final class Waiting {
     }
 
     private void unrecorded(SignedTag tag, Round round, Optional<Roster> roster, Instant now) {
-        String name = tag.ref().substring("refs/tags/".length());
+        String name = RefNames.shortName(tag.ref());
         if (roster.isEmpty()) {
             unsatisfied(name + " is not judged: the ledger has no roster");
             return;
@@ -295,8 +295,7 @@ final class Waiting {
                 + " of " + place.stack());
         inFront(place)
                 .forEach(it -> unsatisfied("order " + it.place().order() + " ("
-                        + it.template().subject().namespace() + "/"
-                        + it.template().subject().name() + ") is in front"));
+                        + it.template().subject().id() + ") is in front"));
         ledger.history()
                 .intent(place.stack(), place.order())
                 .ifPresentOrElse(

@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.ledger;
 
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.PullRequestName;
@@ -11,9 +10,10 @@ import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.LedgerInClone;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.settings.audit.LedgerProof;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -55,7 +55,7 @@ public final class WhyCommand extends CliCommand {
             List<String> unsatisfied,
             List<String> toDo,
             String next) {
-        static Answer of(ChangeName change, Waiting.Answer answer) {
+        static Answer of(ChangeId change, Waiting.Answer answer) {
             return new Answer(
                     "holdpoint.dev/why/v1",
                     change.toString(),
@@ -74,7 +74,7 @@ public final class WhyCommand extends CliCommand {
             throw UserError.badInput(
                     folder.toAbsolutePath().normalize() + " is no clone; go to yours, or name it by --repo");
         }
-        ChangeName name = ledger.isOffline() ? offlineName() : fetch(clone);
+        ChangeId name = ledger.isOffline() ? offlineName() : fetch(clone);
         try {
             LedgerProof.Result proof = ledger(clone, pinned);
             if (proof instanceof LedgerProof.Result.Broken(var file, var why)) {
@@ -96,7 +96,7 @@ public final class WhyCommand extends CliCommand {
         }
     }
 
-    private void say(ChangeName name, Waiting.Answer answer) {
+    private void say(ChangeId name, Waiting.Answer answer) {
         if (results.areJson()) {
             terminal.json(Answer.of(name, answer));
             return;
@@ -106,21 +106,21 @@ public final class WhyCommand extends CliCommand {
         terminal.say("next: " + answer.next());
     }
 
-    private ChangeName offlineName() {
+    private ChangeId offlineName() {
         if (PullRequestName.parse(change).isPresent() && !PullRequestName.mayBeChangeName(change)) {
             throw UserError.badInput(
                     "only the remote knows a pull request's change; name the change, or leave out --offline");
         }
-        return ChangeName.given(change);
+        return ChangeResolver.byName(change);
     }
 
     /** Fetches each ref alone, because a change that has ended has no branch. */
-    private ChangeName fetch(Clone clone) {
+    private ChangeId fetch(Clone clone) {
         Predicate<String> fetch = refs -> clone.git().succeeds("fetch", "-q", remote, refs);
-        boolean any = fetch.test("+" + LedgerFolder.BRANCH + ":refs/remotes/" + remote + "/holdpoint-ledger");
-        ChangeName name = new ChangeResolver(clone, remote, terminal::note).openOrEnded(change);
-        String tags = "refs/tags/" + name.branch() + "/*";
-        any |= fetch.test("+refs/heads/" + name.branch() + ":refs/remotes/" + remote + "/" + name.branch());
+        boolean any = fetch.test("+" + RefNames.LEDGER + ":refs/remotes/" + remote + "/" + RefNames.LEDGER_BRANCH);
+        ChangeId name = new ChangeResolver(clone, remote, terminal::note).openOrEnded(change);
+        String tags = RefNames.tags(name) + "*";
+        any |= fetch.test("+" + RefNames.branchRef(name) + ":refs/remotes/" + remote + "/" + RefNames.branch(name));
         any |= fetch.test("+" + tags + ":" + tags);
         if (!any) {
             terminal.note("nothing could be fetched from " + remote + "; this is what the clone has");
@@ -136,13 +136,13 @@ public final class WhyCommand extends CliCommand {
                 : new LedgerInClone(clone, commit.get()).prove(proof, Optional.empty());
     }
 
-    private Optional<byte[]> review(Clone clone, ChangeName name) throws Clone.Odd {
-        Optional<String> commit = clone.commit("refs/remotes/" + remote + "/" + name.branch());
+    private Optional<byte[]> review(Clone clone, ChangeId name) throws Clone.Odd {
+        Optional<String> commit = clone.commit("refs/remotes/" + remote + "/" + RefNames.branch(name));
         return commit.isEmpty() ? Optional.empty() : clone.file(commit.get(), name.folder() + "REVIEW.md");
     }
 
-    private Optional<Waiting.Round> round(Clone clone, ChangeName name) throws Clone.Odd {
-        Optional<String> commit = clone.commit("refs/remotes/" + remote + "/" + name.branch());
+    private Optional<Waiting.Round> round(Clone clone, ChangeId name) throws Clone.Odd {
+        Optional<String> commit = clone.commit("refs/remotes/" + remote + "/" + RefNames.branch(name));
         if (commit.isEmpty()) {
             return Optional.empty();
         }

@@ -9,6 +9,7 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;
@@ -55,7 +56,7 @@ record ProposalResult(
         ChangeProgress progress = ChangeProgress.of(change).withForgeProblem();
         return new ProposalResult(
                 "holdpoint.dev/propose/v1",
-                change.getMetadata().getNamespace() + "/" + change.getMetadata().getName(),
+                ChangeIds.of(change).toString(),
                 spec.stacks.getFirst(),
                 spec.supersedes,
                 spec.source.files == null

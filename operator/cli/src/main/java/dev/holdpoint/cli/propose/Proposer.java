@@ -10,15 +10,16 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.cli.ChangeFinder;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.checkout.StackCheckout;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.PlanScopes;
 import dev.holdpoint.review.text.Sentences;
@@ -98,7 +99,7 @@ public final class Proposer {
 
     private InfrastructureChange repeated(ChangeSpec asked, InfrastructureChange open) {
         if (!asksTheSame(asked, open)) {
-            throw UserError.badInput("your change " + ChangeName.of(open)
+            throw UserError.badInput("your change " + ChangeIds.of(open)
                     + " has this title, and other edits or options. Revise that change"
                     + (open.getSpec().stillDraft() ? " or mark it ready" : "")
                     + ", or give another --title for a separate one");
@@ -166,8 +167,7 @@ public final class Proposer {
                     pull.parent == null
                             ? name + " comes from the branch of pull request " + pull.number
                                     + "; push to that branch to revise it"
-                            : name + " is one stack's part of " + pull.parent.namespace + "/" + pull.parent.name
-                                    + "; revise that change");
+                            : name + " is one stack's part of " + ChangeIds.of(pull.parent) + "; revise that change");
         }
         if (!earlier.getSpec().requester.equals(cluster.user())) {
             throw UserError.badInput(name + " belongs to another requester; propose a change of your own");
@@ -201,7 +201,8 @@ public final class Proposer {
                         ? (onlyRefreshes() ? "Refresh the state" : Reapply.TITLE)
                         : request.title(),
                 revised);
-        progress.accept("Change: " + namespace + "/" + change.getMetadata().getName() + " for the stack " + stack);
+        progress.accept(
+                "Change: " + new ChangeId(namespace, change.getMetadata().getName()) + " for the stack " + stack);
         return new Opened(change, List.of(), asked.onForge());
     }
 
@@ -289,9 +290,10 @@ public final class Proposer {
                     "the installed Holdpoint is too old to merge edits, so this change undoes newer commits to its files. Run `git rebase --autostash "
                             + ShellWord.of(from) + "`, and propose again");
         }
-        progress.accept("Change: " + namespace + "/" + change.getMetadata().getName()
-                + (chosen.size() == 1 ? " for the stack " : " for the stacks ") + StackChoice.names(chosen)
-                + (change.getSpec().supersedes == null ? "" : "; it replaces " + change.getSpec().supersedes));
+        progress.accept(
+                "Change: " + new ChangeId(namespace, change.getMetadata().getName())
+                        + (chosen.size() == 1 ? " for the stack " : " for the stacks ") + StackChoice.names(chosen)
+                        + (change.getSpec().supersedes == null ? "" : "; it replaces " + change.getSpec().supersedes));
         return new Opened(change, leftOut, origin.repository().getSpec().forge != null);
     }
 

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.propose;
 import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.review.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ final class WorkingTree {
     /** Updates the remote's copy of a branch without asking for a password. Returns Git's reason if that fails. */
     Optional<String> fetch(String remote, String branch) {
         GitWork.Result result = new GitWork(root, Map.of("GIT_TERMINAL_PROMPT", "0"))
-                .fetch(remote, "+refs/heads/" + branch + ":refs/remotes/" + remote + "/" + branch);
+                .fetch(remote, "+" + RefNames.HEADS + branch + ":refs/remotes/" + remote + "/" + branch);
         return result.exit() == 0
                 ? Optional.empty()
                 : Optional.of(result.errors().lines().findFirst().orElse("exit " + result.exit()));

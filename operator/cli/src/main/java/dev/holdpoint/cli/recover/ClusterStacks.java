@@ -10,6 +10,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.kubernetes.KubeFailure;
+import dev.holdpoint.ports.ChangeIds;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,8 +85,7 @@ record ClusterStacks(KubernetesClient client, History history, Consumer<String> 
                     && change.getSpec().source.state == null) {
                 entry.appliedCommit = status.branch.changeCommit;
                 entry.mergeCommit = status.outcome == null ? null : status.outcome.merged;
-                return ", which applied " + change.getMetadata().getNamespace() + "/"
-                        + change.getMetadata().getName() + " (commit " + entry.appliedCommit + ")"
+                return ", which applied " + ChangeIds.of(change) + " (commit " + entry.appliedCommit + ")"
                         + (entry.mergeCommit == null ? " and is not merged" : "");
             }
         }

@@ -84,7 +84,7 @@ final class CopyChooser {
     }
 
     private static String unfinished(long order, ApprovalStatement.Subject change) {
-        return "order " + order + " (" + change.namespace() + "/" + change.name() + ", commit " + change.changeCommit()
+        return "order " + order + " (" + change.id() + ", commit " + change.changeCommit()
                 + ") was started and has no end in the ledger, so the state may lack resources that it created, and"
                 + " the base branch may lack its edits";
     }

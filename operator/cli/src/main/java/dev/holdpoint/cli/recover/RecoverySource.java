@@ -5,6 +5,7 @@ import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.FetchedLedger;
 import dev.holdpoint.core.approval.SshPublicKey;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.copies.CopyStores;
@@ -48,7 +49,7 @@ record RecoverySource(
                 .flatMap(folder -> FetchedLedger.fetch(
                         gitUrl.orElse(spec.url),
                         spec,
-                        "refs/heads/" + spec.baseBranch,
+                        RefNames.HEADS + spec.baseBranch,
                         (clone, commit) -> SettingsFiles.read(folder, clone.tree(commit, folder))
                                 .objects()))
                 .orElse(List.of());

@@ -8,9 +8,9 @@ import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.CloneOptions;
 import dev.holdpoint.cli.clone.FetchedLedger;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.settings.Takeovers;
 import dev.holdpoint.settings.proposal.SettingsFiles;
 import dev.holdpoint.settings.proposal.SettingsSet;
@@ -21,7 +21,6 @@ import java.util.Optional;
 
 /** Reads the settings in force from the verified ledger of the user's clone. */
 public final class LedgerSettings {
-    private static final String BRANCH = LedgerFolder.BRANCH.substring("refs/heads/".length());
 
     private final ChangeRemote remote;
     private final UserTerminal terminal;
@@ -53,7 +52,7 @@ public final class LedgerSettings {
     /** Empty unless the clone's repository has its settings in Git. */
     public static Optional<LedgerSettings> ifInRepository(CloneOptions clone, UserTerminal terminal) {
         return clone.remote(terminal.user())
-                .filter(it -> it.has(LedgerFolder.BRANCH))
+                .filter(it -> it.has(RefNames.LEDGER))
                 .filter(it -> Takeovers.versions(it.ledger()).reversed().stream()
                         .limit(1)
                         .anyMatch(spec -> spec.settingsPath != null))
@@ -66,8 +65,8 @@ public final class LedgerSettings {
 
     /** Fetches the ledger again. */
     private void refresh() {
-        String head = remote.fetch(BRANCH)
-                .orElseThrow(() -> UserError.badInputLine(remote.name() + " has no branch " + BRANCH
+        String head = remote.fetch(RefNames.LEDGER_BRANCH)
+                .orElseThrow(() -> UserError.badInputLine(remote.name() + " has no branch " + RefNames.LEDGER_BRANCH
                         + "; go to a clone of the repository for which Holdpoint is installed"));
         if (head.equals(commit)) {
             return;

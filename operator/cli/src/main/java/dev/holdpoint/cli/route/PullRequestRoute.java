@@ -10,8 +10,8 @@ import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.UserKey;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.OrderHistory;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.LiftHistory;
@@ -247,7 +247,7 @@ public final class PullRequestRoute implements SettingsRoute {
             branches.open(CATCH_UP, checkout.commit(CATCH_UP));
         }
         return "a "
-                + (ledger.repository().forge == null ? "branch below " + Repository.SETTINGS_BRANCHES : "pull request")
+                + (ledger.repository().forge == null ? "branch below " + RefNames.SETTINGS_BRANCHES : "pull request")
                 + " adds the settings in force to " + ledger.folder() + ", where you edit them from now on";
     }
 }

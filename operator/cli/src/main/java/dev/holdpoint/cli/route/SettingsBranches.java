@@ -3,8 +3,8 @@ package dev.holdpoint.cli.route;
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.charset.StandardCharsets;
@@ -17,11 +17,10 @@ import java.util.stream.Stream;
 
 /** Opens and finds the pull requests of settings with Git alone. The operator, which has a forge token, opens them on request. */
 public record SettingsBranches(LedgerSettings ledger) {
-    private static final String HEADS = "refs/heads/";
 
     /** The head of the branch on which the current settings are being edited under this title. */
     Optional<String> drafted(String title) {
-        return refs(HEADS + Repository.SETTINGS_BRANCHES + name(title) + "*").values().stream()
+        return refs(RefNames.HEADS + RefNames.SETTINGS_BRANCHES + name(title) + "*").values().stream()
                 .findFirst();
     }
 
@@ -36,11 +35,11 @@ public record SettingsBranches(LedgerSettings ledger) {
     /** Pushes a new branch with the request to open its pull request, and returns the branch. */
     String open(String title, String commit) {
         String name = name(title) + commit.substring(0, 6);
-        String branch = Repository.SETTINGS_BRANCHES + name;
+        String branch = RefNames.SETTINGS_BRANCHES + name;
         if (ledger.repository().forge == null) {
-            push(commit, HEADS + branch);
+            push(commit, RefNames.HEADS + branch);
         } else {
-            push(commit, HEADS + branch, Repository.SETTINGS_REQUESTS + name);
+            push(commit, RefNames.HEADS + branch, RefNames.SETTINGS_REQUESTS + name);
         }
         return branch;
     }
@@ -84,8 +83,9 @@ public record SettingsBranches(LedgerSettings ledger) {
 
     /** The branches at this commit, apart from the base branch. */
     public List<String> branches(String commit) {
-        return at(commit, HEADS + "*").stream()
-                .filter(ref -> ref.startsWith(HEADS) && !ref.equals(HEADS + ledger.repository().baseBranch))
+        return at(commit, RefNames.HEADS + "*").stream()
+                .filter(ref ->
+                        ref.startsWith(RefNames.HEADS) && !ref.equals(RefNames.HEADS + ledger.repository().baseBranch))
                 .toList();
     }
 

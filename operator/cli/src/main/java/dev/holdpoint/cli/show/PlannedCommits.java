@@ -3,6 +3,7 @@ package dev.holdpoint.cli.show;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.review.derive.PreviewOrigin;
 import java.util.Optional;
 
@@ -25,7 +26,7 @@ record PlannedCommits(ChangeRemote remote) {
         if (remote.local().commit(origin.source()).isEmpty()) {
             return false;
         }
-        String base = remote.fetch(origin.baseRef().substring("refs/heads/".length()))
+        String base = remote.fetch(RefNames.shortName(origin.baseRef()))
                 .orElseThrow(() -> UserError.badInput(remote.name() + " lacks the base branch " + origin.baseRef()));
         Optional<String> planned = mergedTree(base, origin.source());
         return planned.isPresent() && planned.equals(mergedTree(base, commit));

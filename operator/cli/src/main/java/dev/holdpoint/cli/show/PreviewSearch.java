@@ -1,11 +1,12 @@
 package dev.holdpoint.cli.show;
 
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.PullRequestName;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.review.derive.PreviewOrigin;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,20 +24,20 @@ record PreviewSearch(ChangeRemote remote, String given, Optional<String> stack, 
 
     sealed interface Outcome {}
 
-    record Found(ChangeName change, String head) implements Outcome {}
+    record Found(ChangeId change, String head) implements Outcome {}
 
     record NotYet(String why) implements Outcome {}
 
     Outcome look() {
-        List<ChangeName> changes = new ChangeResolver(remote.local(), remote.name(), note -> {}).allSoFar(given);
+        List<ChangeId> changes = new ChangeResolver(remote.local(), remote.name(), note -> {}).allSoFar(given);
         // The stacks' branches appear one by one, and a check must not pass on the first alone.
         if (stack.isEmpty()
                 && PullRequestName.parse(given).isPresent()
                 && (changes.size() > 1 || changes.stream().anyMatch(ChangeResolver::isOneOfSeveral))) {
             throw UserError.badInput("this pull request has a plan for each of its stacks; choose one with --stack");
         }
-        for (ChangeName change : changes) {
-            Optional<Found> found = remote.fetch(change.branch())
+        for (ChangeId change : changes) {
+            Optional<Found> found = remote.fetch(RefNames.branch(change))
                     .map(head -> new Found(change, head))
                     .filter(it -> file(it, REVIEW).isPresent());
             Optional<PreviewOrigin> origin =

@@ -1,12 +1,13 @@
 package dev.holdpoint.cli.stateimport;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.core.approval.CombinedStatement;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.nio.file.Path;
@@ -21,15 +22,15 @@ final class ImportApproval {
 
     /** @param checkout a folder in a clone of the imports' repository */
     static String command(List<InfrastructureChange> imports, Path checkout) {
-        List<ChangeName> names = imports.stream().map(ChangeName::of).toList();
-        String changes = names.stream().map(ChangeName::toString).collect(Collectors.joining(" "));
+        List<ChangeId> names = imports.stream().map(ChangeIds::of).toList();
+        String changes = names.stream().map(ChangeId::toString).collect(Collectors.joining(" "));
         if (imports.size() == 1) {
             return CommandText.approve(changes, imports.getFirst().getStatus().plan.digest);
         }
         ChangeRemote remote = new ChangeRemote(new Clone(checkout, Map.of("GIT_TERMINAL_PROMPT", "0")), "origin");
         try {
             List<CombinedStatement.Section> rounds = new ArrayList<>();
-            for (ChangeName name : names) {
+            for (ChangeId name : names) {
                 String head = remote.fetch(name);
                 rounds.add(new CombinedStatement.Section(remote.round(name, head), head));
             }

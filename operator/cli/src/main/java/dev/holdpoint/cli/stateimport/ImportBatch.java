@@ -4,7 +4,6 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.ChangeFinder;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Poller;
@@ -12,6 +11,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
@@ -132,7 +132,7 @@ public final class ImportBatch {
         if (!state.digest().equals(earlier.getSpec().source.state.digest)) {
             throw UserError.refused(
                     "its open import has another state. If something still applies with the old state, stop it. The requester then runs: holdpoint cancel "
-                            + ChangeName.of(earlier) + request.clusterFlags());
+                            + ChangeIds.of(earlier) + request.clusterFlags());
         }
         return earlier;
     }

@@ -4,15 +4,16 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.cli.ChangeFinder;
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.ChangeOperation;
-import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.Sentences;
 import java.time.Duration;
@@ -23,7 +24,7 @@ public record ImportProgress(StateClient cluster, UserTerminal terminal) {
 
     /** Returns the exit code. */
     public int follow(InfrastructureChange opened, Duration patience) {
-        terminal.say("Change: " + ChangeName.of(opened));
+        terminal.say("Change: " + ChangeIds.of(opened));
         InfrastructureChange change = new Poller(POLL, patience)
                 .follow(opened, it -> ChangeFinder.reread(cluster, it), it -> !isUnderWay(it));
         requireViable(change);
@@ -47,7 +48,7 @@ public record ImportProgress(StateClient cluster, UserTerminal terminal) {
 
     /** Fails if the change has ended without storing its state, or waits for an administrator. */
     static void requireViable(InfrastructureChange change) {
-        ChangeName id = ChangeName.of(change);
+        ChangeId id = ChangeIds.of(change);
         if (!ChangeState.isOpen(change)) {
             throw UserError.refused("nothing was " + verb(change) + "; " + id + " is " + ChangeState.phase(change) + "."
                     + ChangeState.reasons(change));
@@ -59,7 +60,7 @@ public record ImportProgress(StateClient cluster, UserTerminal terminal) {
     }
 
     private static String watch(InfrastructureChange change) {
-        ChangeName id = ChangeName.of(change);
+        ChangeId id = ChangeIds.of(change);
         return "kubectl get ichg -n " + id.namespace() + " " + id.name() + " -w";
     }
 
@@ -71,7 +72,7 @@ public record ImportProgress(StateClient cluster, UserTerminal terminal) {
         PullRequestStatus pullRequest = change.getStatus().pullRequest;
         return pullRequest != null && pullRequest.url != null
                 ? Sentences.visible(pullRequest.url)
-                : RoundDerivation.folder(change) + "REVIEW.md on the branch " + RoundDerivation.branch(change);
+                : ChangeIds.of(change).folder() + "REVIEW.md on the branch " + RefNames.branch(ChangeIds.of(change));
     }
 
     static String approvals(InfrastructureChange change) {

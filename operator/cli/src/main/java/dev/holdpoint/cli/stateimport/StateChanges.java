@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class StateChanges {
             }
             if (named) {
                 throw UserError.badInput(
-                        "the change " + namespace + "/" + first + " already exists; choose another --name");
+                        "the change " + new ChangeId(namespace, first) + " already exists; choose another --name");
             }
             change.getSpec().supersedes =
                     isSame(found.get(), change) ? change.getMetadata().getName() : null;

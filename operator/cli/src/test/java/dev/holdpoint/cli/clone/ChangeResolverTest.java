@@ -3,7 +3,7 @@ package dev.holdpoint.cli.clone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.cli.ChangeName;
+import dev.holdpoint.core.change.ChangeId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ final class ChangeResolverTest {
                 BRANCH + "pr-70-11-0000000d");
 
         assertThat(resolver.all("https://github.com/shop/infra/pull/7/files"))
-                .extracting(ChangeName::name)
+                .extracting(ChangeId::name)
                 .containsExactly("pr-7-10-app-0000000b", "pr-7-10-net-0000000c");
         assertThat(resolver.unallowed("#7").name()).isEqualTo("pr-7-10-net-0000000c");
         assertThat(notes).last().isEqualTo("Pull request 7 is the change holdpoint-agents/pr-7-10-net-0000000c.");

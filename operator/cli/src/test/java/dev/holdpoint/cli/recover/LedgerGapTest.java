@@ -17,13 +17,13 @@ import dev.holdpoint.cli.doctor.SettingsProblem;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.core.approval.InterventionRequest;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Interventions;
-import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.Ledger;
@@ -118,7 +118,7 @@ class LedgerGapTest {
     }
 
     private void backUp() {
-        backup = world.git.atServer("rev-parse", LedgerFolder.BRANCH);
+        backup = world.git.atServer("rev-parse", RefNames.LEDGER);
     }
 
     private void append(Fact... facts) {
@@ -135,7 +135,7 @@ class LedgerGapTest {
     private void restore() {
         append(ShopWorld.withdrawn(UUID.randomUUID().toString()));
         reconcile();
-        world.git.atServer("update-ref", LedgerFolder.BRANCH, backup);
+        world.git.atServer("update-ref", RefNames.LEDGER, backup);
         world.now = LATER;
         reconcile();
     }
@@ -189,17 +189,17 @@ class LedgerGapTest {
     @Test
     void a_restarted_operator_reports_the_loss_until_the_branch_is_pushed_back() {
         append(ShopWorld.withdrawn("lost"));
-        String complete = world.git.atServer("rev-parse", LedgerFolder.BRANCH);
+        String complete = world.git.atServer("rev-parse", RefNames.LEDGER);
         Sha256 head = history().head();
-        world.git.atServer("update-ref", LedgerFolder.BRANCH, backup);
+        world.git.atServer("update-ref", RefNames.LEDGER, backup);
         reconcile();
 
         assertThat(SettingsProblem.of(world.repository()).orElseThrow().cause())
                 .isEqualTo(SettingsProblem.Cause.STOPPED);
         assertThat(world.repository().getStatus().message).contains("verify --head " + head.hex(), "git push --force");
-        assertThat(world.git.atServer("rev-parse", LedgerFolder.BRANCH)).isEqualTo(backup);
+        assertThat(world.git.atServer("rev-parse", RefNames.LEDGER)).isEqualTo(backup);
 
-        world.git.atServer("update-ref", LedgerFolder.BRANCH, complete);
+        world.git.atServer("update-ref", RefNames.LEDGER, complete);
         reconcile();
         assertThat(SettingsProblem.of(world.repository())).isEmpty();
         assertThatThrownBy(this::prepare).hasMessageContaining("nothing to take over");
@@ -286,7 +286,7 @@ class LedgerGapTest {
         restore();
         apply(prepare(), "ada", "ben");
         assertThat(refusal()).contains("signatures of the cluster's roster");
-        assertThat(world.git.atServer("rev-parse", LedgerFolder.BRANCH)).isEqualTo(backup);
+        assertThat(world.git.atServer("rev-parse", RefNames.LEDGER)).isEqualTo(backup);
 
         // Nor can an attestor that records it before the lost roster.
         Ledger fresh = ledger.afresh();

@@ -2,10 +2,12 @@ package dev.holdpoint.cli.show;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.cli.ChangeName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Poller;
+import dev.holdpoint.cli.clone.ChangeResolver;
+import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.review.derive.PreviewOrigin;
 import dev.holdpoint.testing.Processes;
 import java.io.IOException;
@@ -54,8 +56,8 @@ class ShowCommandTest {
 
     /** Each file has its own name and the change's as its text. */
     private void publish(String name, String stack, String source, String... files) {
-        ChangeName change = ChangeName.given(name);
-        git(operator, "checkout", "-qb", change.branch());
+        ChangeId change = ChangeResolver.byName(name);
+        git(operator, "checkout", "-qb", RefNames.branch(change));
         try {
             Path folder = Files.createDirectories(operator.resolve(change.folder()));
             Files.writeString(folder.resolve("REVIEW.md"), "## Review\033\n```diff\n+ short\n```\n");

@@ -1,5 +1,6 @@
 package dev.holdpoint.core.approval;
 
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.verdict.Tier;
 import java.time.Instant;
@@ -12,32 +13,23 @@ import java.util.Set;
  * no approval: it lets the commit's code run with the plan's credentials.
  *
  * @param commit the change commit
- * @param tagPrefix the refs of the change's tags begin with it
  * @param high what the stack's policies require at tier high
  */
-public record PlanAllowance(Roster roster, String stack, Origin origin, String commit, String tagPrefix, Quorum high) {
-
-    private static final int SHORT_COMMIT = 12;
-    private static final String FOLDER = "allow/";
+public record PlanAllowance(Roster roster, String stack, Origin origin, String commit, ChangeId change, Quorum high) {
 
     /** A person's tag is this, followed by their name. */
     public String ref() {
-        return ref(tagPrefix, commit);
-    }
-
-    /** The same for any change and commit. */
-    public static String ref(String tagPrefix, String commit) {
-        return tagPrefix + FOLDER + commit.substring(0, SHORT_COMMIT) + "/";
+        return RefNames.allowTags(change, commit);
     }
 
     /** The same people and rules for another commit of the change. */
     public PlanAllowance forCommit(String other) {
-        return new PlanAllowance(roster, stack, origin, other, tagPrefix, high);
+        return new PlanAllowance(roster, stack, origin, other, change, high);
     }
 
     /** The refs of the tags for all of the change's commits begin with this. */
     public String allRefs() {
-        return tagPrefix + FOLDER;
+        return RefNames.allowTags(change);
     }
 
     /** The commit that this tag validly allows, which may be another one of the change. */
@@ -65,19 +57,19 @@ public record PlanAllowance(Roster roster, String stack, Origin origin, String c
 
     /** The person who allows the commit by this tag, or why it does not count. */
     public Parsed<String> verify(SignedTag tag, Instant now) {
-        return switch (signature(tagPrefix, commit, tag)) {
+        return switch (signature(change, commit, tag)) {
             case Parsed.Bad<SignatureCheck.Good>(var reason) -> new Parsed.Bad<>(reason);
             case Parsed.Ok<SignatureCheck.Good>(var good) -> signer(good, now);
         };
     }
 
     /** Checks the tag's name, target and signature, but not who signed it. */
-    public static Parsed<SignatureCheck.Good> signature(String tagPrefix, String commit, SignedTag tag) {
+    public static Parsed<SignatureCheck.Good> signature(ChangeId change, String commit, SignedTag tag) {
         return switch (TagObject.parse(tag.raw())) {
             case Parsed.Bad<TagObject>(var reason) -> new Parsed.Bad<>(reason);
             // Any other tag that the person signed on this commit must not count as a permission.
             case Parsed.Ok<TagObject>(var object)
-            when !(RefNames.TAGS + object.tag()).startsWith(ref(tagPrefix, commit)) ->
+            when !(RefNames.TAGS + object.tag()).startsWith(RefNames.allowTags(change, commit)) ->
                 new Parsed.Bad<>("the tag was signed under another name");
             case Parsed.Ok<TagObject>(var object)
             when !object.object().equals(commit) -> new Parsed.Bad<>("the tag does not point at the commit " + commit);

@@ -17,8 +17,6 @@ import java.util.regex.Pattern;
  * a {@link Checkpoint} replaces all earlier files with {@code checkpoint.txt}, {@code checkpoint.sig} and {@code checkpoint/}.
  */
 public final class LedgerFolder {
-    /** Full name of the branch. */
-    public static final String BRANCH = "refs/heads/holdpoint-ledger";
 
     /** The folder of the entries. */
     public static final String ENTRIES = "entries";

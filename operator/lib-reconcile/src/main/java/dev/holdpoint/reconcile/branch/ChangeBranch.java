@@ -191,7 +191,7 @@ public final class ChangeBranch {
                     context.stack(),
                     new Origin(context.change().getSpec().requester, emails),
                     changeCommit,
-                    context.tagPrefix(),
+                    context.id(),
                     context.settings().toApply(Tier.HIGH));
         }
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * The commit last applied to a stack, as the ledger records it. A state import counts as an apply; a restore and a failed or partial apply do not.
  *
- * @param archive the head of {@link Repository#APPLIED}, which keeps the change commit after a squash or a rebase
+ * @param archive the head of {@link RefNames#APPLIED}, which keeps the change commit after a squash or a rebase
  */
 public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, Optional<String> archive) {
 

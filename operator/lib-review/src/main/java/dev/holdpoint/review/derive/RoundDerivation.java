@@ -122,16 +122,6 @@ public final class RoundDerivation {
                 .truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Where the preview lies in the repository. */
-    public static String folder(InfrastructureChange change) {
-        return ".holdpoint/changes/" + ChangeIds.of(change) + "/";
-    }
-
-    /** The branch of a change, as a short name. */
-    public static String branch(InfrastructureChange change) {
-        return "holdpoint/" + ChangeIds.of(change);
-    }
-
     /** See {@link Derivation#catalog}. */
     public Catalog catalog(List<PolicySpec> policies) {
         return derivation.catalog(policies);
@@ -176,7 +166,7 @@ public final class RoundDerivation {
     public Preview derive(RoundSources sources) {
         Derived derived = ImportDerivation.of(sources, derivation.derive(evidence(sources)), derivation);
         ApprovalStatement template = template(sources, derived);
-        String folder = folder(sources.change());
+        String folder = ChangeIds.of(sources.change()).folder();
         SortedMap<String, byte[]> files = new TreeMap<>();
         files.put(folder + "REVIEW.md", derived.review());
         files.put(folder + "plan.json", derived.planJson());
@@ -231,7 +221,7 @@ public final class RoundDerivation {
                         ReplaceAddresses.of(change.getSpec().replace),
                         sources.base(),
                         sources.changeCommit(),
-                        branch(change),
+                        RefNames.branch(ChangeIds.of(change)),
                         change.getSpec().stillDraft()),
                 sources.settings(),
                 lifts(sources),

@@ -5,7 +5,6 @@ import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.PlanAllowance;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Roster;
-import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.ProviderPermission;
 import java.time.Instant;
@@ -29,7 +28,7 @@ record ProviderAudit(Roster roster, Instant time) {
                 approved.place().stack(),
                 permission.origin(),
                 permission.earlierCommit().orElse(change.changeCommit()),
-                RefNames.tags(change.id()),
+                change.id(),
                 Quorum.nobody());
         return switch (permission.proof()) {
             case ProviderPermission.ByTag(var tag) ->
