@@ -1,7 +1,7 @@
 package dev.holdpoint.e2e.demo;
 
 import dev.holdpoint.kubernetes.storage.StoredState;
-import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.state.Cipher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

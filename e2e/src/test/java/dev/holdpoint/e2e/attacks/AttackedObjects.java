@@ -26,7 +26,7 @@ import dev.holdpoint.e2e.policies.ChangeStates;
 import dev.holdpoint.e2e.policies.Eventually;
 import dev.holdpoint.e2e.policies.PlanObjects;
 import dev.holdpoint.kubernetes.KubeGrants;
-import dev.holdpoint.ports.Grants;
+import dev.holdpoint.ports.run.Grants;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -11,7 +11,7 @@ import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.e2e.forge.HostedRepository.Feature;
 import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -14,7 +14,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.e2e.forge.HostedRepository.Protection;
-import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;

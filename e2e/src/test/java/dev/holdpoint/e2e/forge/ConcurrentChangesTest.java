@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.DriftResult;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.ForgeIssues;
-import dev.holdpoint.ports.ForgeIssues.Issue;
-import dev.holdpoint.ports.RunApi.Delivery;
+import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.forge.ForgeIssues;
+import dev.holdpoint.ports.forge.ForgeIssues.Issue;
+import dev.holdpoint.ports.run.RunApi.Delivery;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.DriftShop;
 import dev.holdpoint.review.text.DriftText;

@@ -7,7 +7,7 @@ import static dev.holdpoint.e2e.forge.FakeGitLabJson.object;
 import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import dev.holdpoint.e2e.forge.FakeGitLab.Call;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

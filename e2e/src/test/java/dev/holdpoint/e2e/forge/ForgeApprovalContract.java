@@ -11,7 +11,7 @@ import dev.holdpoint.api.TierRule;
 import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.e2e.forge.HostedRepository.Feature;
 import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;
-import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.runner.ApplyGate;

@@ -14,7 +14,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.VoteStatus;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.forge.github.GitHubApp;
 import dev.holdpoint.forge.github.GitHubCredential;
-import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.forge.Forge;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.forge;
 
-import static dev.holdpoint.ports.ForgeAudit.Account.ATTESTOR;
-import static dev.holdpoint.ports.ForgeAudit.Account.OPERATOR;
-import static dev.holdpoint.ports.ForgeAudit.Account.READER;
+import static dev.holdpoint.ports.forge.ForgeAudit.Account.ATTESTOR;
+import static dev.holdpoint.ports.forge.ForgeAudit.Account.OPERATOR;
+import static dev.holdpoint.ports.forge.ForgeAudit.Account.READER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.BranchRules;
@@ -11,8 +11,8 @@ import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.e2e.forge.FakeGitHubState.Ruleset;
 import dev.holdpoint.forge.github.GitHubAudit;
 import dev.holdpoint.forge.github.GitHubCredential;
-import dev.holdpoint.ports.CommitStyle;
-import dev.holdpoint.ports.ForgeAudit;
+import dev.holdpoint.ports.forge.ForgeAudit;
+import dev.holdpoint.ports.git.CommitStyle;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

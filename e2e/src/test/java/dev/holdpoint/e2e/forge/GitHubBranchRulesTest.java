@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.io.IOException;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.holdpoint.e2e.forge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Forge.CommitStatus.State;
-import dev.holdpoint.ports.Forge.MergeResult;
-import dev.holdpoint.ports.Forge.UnmetRule;
+import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
+import dev.holdpoint.ports.forge.Forge.MergeResult;
+import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.holdpoint.cli.follow.ChangeReport;
 import dev.holdpoint.cli.follow.ChangeStanding;
 import dev.holdpoint.e2e.forge.HostedRepository.Protection;
 import dev.holdpoint.e2e.runner.TeamBackend;
-import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
 import dev.holdpoint.reconcile.Phases;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;

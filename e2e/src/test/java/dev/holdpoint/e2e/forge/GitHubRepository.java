@@ -13,7 +13,7 @@ import dev.holdpoint.forge.github.GitHubApp;
 import dev.holdpoint.forge.github.GitHubCredential;
 import dev.holdpoint.forge.github.GitHubForge;
 import dev.holdpoint.git.GitRemote;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.io.UncheckedIOException;

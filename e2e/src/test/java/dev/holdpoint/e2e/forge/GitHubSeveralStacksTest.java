@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

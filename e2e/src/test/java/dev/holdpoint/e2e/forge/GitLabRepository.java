@@ -6,7 +6,7 @@ import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.gitlab.GitLabForge;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.BusyShop;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.forge;
 
-import static dev.holdpoint.ports.ForgeAudit.Account.ATTESTOR;
-import static dev.holdpoint.ports.ForgeAudit.Account.OPERATOR;
-import static dev.holdpoint.ports.ForgeAudit.Account.READER;
+import static dev.holdpoint.ports.forge.ForgeAudit.Account.ATTESTOR;
+import static dev.holdpoint.ports.forge.ForgeAudit.Account.OPERATOR;
+import static dev.holdpoint.ports.forge.ForgeAudit.Account.READER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,9 +11,9 @@ import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.gitea.GiteaAudit;
 import dev.holdpoint.git.Trust;
-import dev.holdpoint.ports.CommitStyle;
-import dev.holdpoint.ports.ForgeAudit.Account;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.forge.ForgeAudit.Account;
+import dev.holdpoint.ports.git.CommitStyle;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.e2e.forge.HostedRepository.Protection;
-import dev.holdpoint.ports.Forge.CommitStatus.State;
-import dev.holdpoint.ports.Forge.MergeResult;
-import dev.holdpoint.ports.Forge.UnmetRule;
+import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
+import dev.holdpoint.ports.forge.Forge.MergeResult;
+import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

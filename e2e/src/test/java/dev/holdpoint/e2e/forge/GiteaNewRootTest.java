@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.CapabilitiesSpec;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

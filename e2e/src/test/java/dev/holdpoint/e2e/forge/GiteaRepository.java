@@ -7,7 +7,7 @@ import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.gitea.GiteaForge;
 import dev.holdpoint.git.Trust;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;

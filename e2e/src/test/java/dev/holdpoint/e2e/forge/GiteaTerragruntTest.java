@@ -10,7 +10,7 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.e2e.runner.EnginePods;
 import dev.holdpoint.e2e.runner.RealTerragrunt;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

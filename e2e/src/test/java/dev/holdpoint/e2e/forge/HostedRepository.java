@@ -4,7 +4,7 @@ import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.git.GitRemote;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

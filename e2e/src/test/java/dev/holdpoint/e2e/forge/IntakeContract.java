@@ -8,7 +8,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.change.RefNames;
-import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.GitShop;
 import java.io.IOException;

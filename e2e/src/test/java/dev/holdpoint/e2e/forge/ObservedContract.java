@@ -8,7 +8,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.ports.Forge.CommitStatus.State;
+import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import java.io.IOException;
 import java.util.Optional;

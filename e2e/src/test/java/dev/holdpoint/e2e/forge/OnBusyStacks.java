@@ -13,7 +13,7 @@ import dev.holdpoint.api.MemberStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.DataConfirmation;
 import dev.holdpoint.core.change.RefNames;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;

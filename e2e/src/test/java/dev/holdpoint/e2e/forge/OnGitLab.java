@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.forge;
 
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

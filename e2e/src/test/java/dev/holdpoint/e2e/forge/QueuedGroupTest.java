@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.FreezeSpec;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import dev.holdpoint.cli.admin.SettingsApproveCommand;
 import dev.holdpoint.cli.admin.SettingsInGit;
 import dev.holdpoint.cli.admin.StackMoveCommand;
 import dev.holdpoint.cli.admin.StackRetireCommand;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.BufferedReader;

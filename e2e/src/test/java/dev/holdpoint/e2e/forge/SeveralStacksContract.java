@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.ports.Forge.CommitStatus.State;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
+import dev.holdpoint.ports.run.RunKind;
 import org.junit.jupiter.api.Test;
 
 /** A pull request that edits several stacks, on every forge. */

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.StackCheck;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.StackCheck;
 import dev.holdpoint.review.engine.TofuEngine;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.runner.Sidecar;

@@ -1,7 +1,7 @@
 package dev.holdpoint.e2e.git;
 
-import dev.holdpoint.ports.CommitDraft;
-import dev.holdpoint.ports.CommitDraft.FileWrite;
+import dev.holdpoint.ports.git.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft.FileWrite;
 import dev.holdpoint.reconcile.commits.OperatorIdentity;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import dev.holdpoint.e2e.cluster.Authority;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
-import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.reconcile.commits.OperatorIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
-import dev.holdpoint.ports.CommitDraft.FileWrite;
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
-import dev.holdpoint.ports.Refs;
-import dev.holdpoint.ports.UntrustedRef;
+import dev.holdpoint.ports.git.CommitDraft.FileWrite;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
+import dev.holdpoint.ports.git.Refs;
+import dev.holdpoint.ports.git.UntrustedRef;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

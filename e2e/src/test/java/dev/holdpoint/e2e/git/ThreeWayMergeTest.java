@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.git;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.git.JGitRepository;
-import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;

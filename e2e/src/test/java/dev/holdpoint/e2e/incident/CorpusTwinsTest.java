@@ -17,7 +17,7 @@ import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.runner.ForgedPlanFiles;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.review.engine.TofuEngine;
 import dev.holdpoint.review.text.Corpus;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.StateStore;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.HashMap;
 import java.util.List;

@@ -20,7 +20,7 @@ import dev.holdpoint.e2e.cluster.InstalledCluster;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.install.Kubectl;
 import dev.holdpoint.e2e.install.Release;
-import dev.holdpoint.ports.SecretStore;
+import dev.holdpoint.ports.run.SecretStore;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
 import java.nio.file.Files;

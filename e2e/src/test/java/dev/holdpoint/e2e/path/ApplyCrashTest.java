@@ -6,7 +6,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProgressStatus;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunKind;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -13,7 +13,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.StackVariable;
 import dev.holdpoint.e2e.registry.CondaProvider;
-import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.run.RunLabels;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Map;

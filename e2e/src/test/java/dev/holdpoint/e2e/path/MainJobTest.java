@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.OutcomeResult;
-import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.state.Cipher;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.path;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.ports.RunEndpoint;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunEndpoint;
+import dev.holdpoint.ports.run.RunKind;
 import java.util.Optional;
 
 /** The steps of the path, one after the other: at each of them somebody may be killed. */

@@ -6,7 +6,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.main.Holdpoint;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.install.Release;
-import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.run.RunLabels;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

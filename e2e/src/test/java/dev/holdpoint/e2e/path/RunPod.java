@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.e2e.cluster.PodProcesses;
-import dev.holdpoint.ports.RunEndpoint;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLabels;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunEndpoint;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
+import dev.holdpoint.ports.run.RunPaths;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;

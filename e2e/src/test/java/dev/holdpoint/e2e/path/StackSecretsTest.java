@@ -8,7 +8,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackVariable;
-import dev.holdpoint.ports.SecretStore;
+import dev.holdpoint.ports.run.SecretStore;
 import dev.holdpoint.testing.MemorySecrets;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.dsl.Replaceable;

@@ -3,8 +3,8 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;

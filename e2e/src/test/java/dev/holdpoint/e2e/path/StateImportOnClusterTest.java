@@ -17,7 +17,7 @@ import dev.holdpoint.e2e.install.Release;
 import dev.holdpoint.e2e.install.StatesKey;
 import dev.holdpoint.e2e.runner.Tofu;
 import dev.holdpoint.encryption.PrivateKeys;
-import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.state.Cipher;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;

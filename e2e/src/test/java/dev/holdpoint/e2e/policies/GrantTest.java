@@ -5,7 +5,7 @@ import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.RunJobs;
 import dev.holdpoint.e2e.cluster.TestCluster;
 import dev.holdpoint.kubernetes.KubeGrants;
-import dev.holdpoint.ports.Grants;
+import dev.holdpoint.ports.run.Grants;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.rbac.Role;

@@ -3,9 +3,9 @@ package dev.holdpoint.e2e.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.MemoryGate;

@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.apply.ApplyOutcome;
-import dev.holdpoint.ports.StateHead;
+import dev.holdpoint.ports.state.StateHead;
 import dev.holdpoint.review.engine.PlanFile;
 import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;

@@ -3,10 +3,10 @@ package dev.holdpoint.e2e.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.e2e.forge.InPodLane;
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunApi.Diagnostic;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Conda;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.image.EngineProgram;
-import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Assignment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

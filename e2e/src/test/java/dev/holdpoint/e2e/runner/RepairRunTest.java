@@ -10,7 +10,7 @@ import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.registry.CondaProvider;
 import dev.holdpoint.ports.PackageHash;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunApi.Receipt;
-import dev.holdpoint.ports.RunClient;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunApi.Receipt;
+import dev.holdpoint.ports.run.RunClient;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
 package dev.holdpoint.e2e.runner;
 
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunEndpoint;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunEndpoint;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.runner.transport.RunApiClient;
 import dev.holdpoint.runner.transport.RunApiServer;
 import dev.holdpoint.testing.MemoryGate;

@@ -9,7 +9,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.apply.ApplyOutcome.Applied;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.review.derive.Formats.PlanFileReading;
 import dev.holdpoint.review.engine.EngineFormats;
 import dev.holdpoint.review.scan.StaticScan;

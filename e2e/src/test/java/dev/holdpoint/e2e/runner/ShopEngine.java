@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.runner;
 
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -20,7 +20,7 @@ import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.registry.CondaProvider;
 import dev.holdpoint.e2e.registry.RegistryServer;
 import dev.holdpoint.e2e.registry.RegistrySite;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.providercache.DownloadingCache;
 import dev.holdpoint.providercache.PackageServer;
 import dev.holdpoint.providercache.PackageStore;

@@ -3,11 +3,11 @@ package dev.holdpoint.e2e.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.apply.ApplyOutcome.Applied;
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.StateHead;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.state.StateHead;
 import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.flow.ImportStatus;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.GitShop;

@@ -6,7 +6,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.Withdrawal;
 import dev.holdpoint.core.flow.PlanQueue;
-import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.BusyShop;
 import dev.holdpoint.reconcile.ShopWorld;
 import java.nio.file.Path;

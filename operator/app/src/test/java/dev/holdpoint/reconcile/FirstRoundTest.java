@@ -3,9 +3,9 @@ package dev.holdpoint.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.RecoverySpec;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.PendingSettings;

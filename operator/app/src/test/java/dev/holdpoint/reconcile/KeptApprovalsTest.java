@@ -14,7 +14,7 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.TierRule;
 import dev.holdpoint.core.approval.Recorded;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.RunApi.Receipt;
+import dev.holdpoint.ports.run.RunApi.Receipt;
 import dev.holdpoint.testing.Processes;
 import java.nio.file.Path;
 import java.util.List;

@@ -16,7 +16,7 @@ import dev.holdpoint.api.RefreshMode;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.check.CheckCommand;
-import dev.holdpoint.ports.PlanScopes;
+import dev.holdpoint.ports.change.PlanScopes;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;
 import io.fabric8.kubernetes.api.model.HasMetadata;

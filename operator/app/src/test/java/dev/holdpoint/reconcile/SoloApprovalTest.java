@@ -13,7 +13,7 @@ import dev.holdpoint.api.TouchNeed;
 import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.git.ledger.GitLedger;
-import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.runner.ApplyGate.Opening;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.PendingSettings;

@@ -5,7 +5,7 @@ import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.ledger.GitLedger;
-import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.git.Ledger;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -8,7 +8,7 @@ import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.SettingsStanding;
-import dev.holdpoint.ports.Grants;
+import dev.holdpoint.ports.run.Grants;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;

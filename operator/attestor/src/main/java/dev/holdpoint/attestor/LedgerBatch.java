@@ -5,7 +5,7 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.ledger.Chain;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.git.Ledger;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.attestor.housekeeping.PauseRecorder;
 import dev.holdpoint.ports.Lagging;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Ports;
 
 /** Replaces the attestor's snapshots of Git and of the forges, before a batch of ledger entries is decided. */

@@ -7,7 +7,7 @@ import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.verdict.input.OrderEffects;
-import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;

@@ -6,7 +6,7 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.LedgerHeads;

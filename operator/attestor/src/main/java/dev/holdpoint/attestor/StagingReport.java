@@ -9,7 +9,7 @@ import dev.holdpoint.core.flow.StagingGate;
 import dev.holdpoint.core.ledger.InputVersion;
 import dev.holdpoint.core.ledger.StackApply;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.branch.StagingRemarks;
 import dev.holdpoint.reconcile.context.ChangeContext;

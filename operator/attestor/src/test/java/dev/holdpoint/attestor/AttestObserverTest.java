@@ -7,7 +7,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.ledger.Entry;
-import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.round.RenderCache;

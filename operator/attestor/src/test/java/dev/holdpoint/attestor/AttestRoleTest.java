@@ -8,7 +8,7 @@ import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.ledger.GitLedger;
-import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.MemoryBudget;
 import dev.holdpoint.reconcile.OperatorSignatures;

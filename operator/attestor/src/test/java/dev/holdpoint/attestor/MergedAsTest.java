@@ -8,7 +8,7 @@ import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
-import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.edits.OnBase;

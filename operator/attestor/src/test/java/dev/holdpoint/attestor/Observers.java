@@ -2,8 +2,8 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.core.flow.AttestStep;
-import dev.holdpoint.ports.Forges;
-import dev.holdpoint.ports.Ledger;
+import dev.holdpoint.ports.forge.Forges;
+import dev.holdpoint.ports.git.Ledger;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.ShopWorld;

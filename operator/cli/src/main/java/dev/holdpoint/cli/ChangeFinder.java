@@ -8,7 +8,7 @@ import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -7,7 +7,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.Sentences;

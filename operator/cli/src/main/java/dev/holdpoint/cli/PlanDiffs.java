@@ -3,7 +3,7 @@ package dev.holdpoint.cli;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MemberStatus;
 import dev.holdpoint.kubernetes.storage.StateClient;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.review.text.DiffBlocks;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;

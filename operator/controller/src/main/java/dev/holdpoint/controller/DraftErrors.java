@@ -1,8 +1,8 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.core.change.Tree;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -2,9 +2,9 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.ChangeIds;
-import dev.holdpoint.ports.CommitDraft;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.context.ChangeContext;

@@ -1,6 +1,6 @@
 package dev.holdpoint.controller;
 
-import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.util.List;
 

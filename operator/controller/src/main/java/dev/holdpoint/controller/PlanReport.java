@@ -15,7 +15,7 @@ import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.pullrequest.ShownPlan;

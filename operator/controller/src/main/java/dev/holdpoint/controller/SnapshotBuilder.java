@@ -21,7 +21,7 @@ import dev.holdpoint.core.flow.ReplanTurn;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
-import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;

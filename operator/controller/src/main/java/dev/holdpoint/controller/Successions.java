@@ -2,7 +2,7 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.change.ChangeId;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.reconcile.Changes;
 import java.time.Instant;
 import java.util.Map;

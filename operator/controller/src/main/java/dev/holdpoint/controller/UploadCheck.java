@@ -5,7 +5,7 @@ import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.Caches;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;

@@ -1,7 +1,7 @@
 package dev.holdpoint.controller;
 
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.holdpoint.controller;
 
-import dev.holdpoint.ports.RunRequest;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.RunRequest;
+import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
 import java.time.Clock;
 import java.time.Duration;

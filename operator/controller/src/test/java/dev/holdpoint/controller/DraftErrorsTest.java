@@ -2,8 +2,8 @@ package dev.holdpoint.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

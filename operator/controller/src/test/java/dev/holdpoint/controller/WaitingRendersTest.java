@@ -3,8 +3,8 @@ package dev.holdpoint.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.flow.Flow;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.reconcile.runs.ScriptedRuns;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.holdpoint.encryption;
 
-import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.state.Cipher;
 import java.nio.ByteBuffer;
 import java.util.List;
 

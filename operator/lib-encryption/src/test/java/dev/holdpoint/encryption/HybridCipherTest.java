@@ -3,8 +3,8 @@ package dev.holdpoint.encryption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.state.Cipher;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;

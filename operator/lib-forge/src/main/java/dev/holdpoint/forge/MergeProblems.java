@@ -3,7 +3,7 @@ package dev.holdpoint.forge;
 import dev.holdpoint.api.BranchRules;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.MergeMode;
-import dev.holdpoint.ports.ForgeAudit.Problem;
+import dev.holdpoint.ports.forge.ForgeAudit.Problem;
 import java.util.Optional;
 
 /** The audits' findings about merging that all forges share. */

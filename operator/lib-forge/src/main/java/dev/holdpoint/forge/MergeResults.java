@@ -1,8 +1,8 @@
 package dev.holdpoint.forge;
 
 import dev.holdpoint.forge.http.RestClient;
-import dev.holdpoint.ports.Forge.MergeResult;
-import dev.holdpoint.ports.Forge.PullRequest;
+import dev.holdpoint.ports.forge.Forge.MergeResult;
+import dev.holdpoint.ports.forge.Forge.PullRequest;
 import java.util.Optional;
 
 /** The outcomes of a merge that all forges share. */

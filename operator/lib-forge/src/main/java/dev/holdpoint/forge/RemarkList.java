@@ -1,8 +1,8 @@
 package dev.holdpoint.forge;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Forge.Remark;
+import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.forge.Forge.Remark;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.holdpoint.forge;
 
 import dev.holdpoint.core.approval.Decision;
-import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Forge.UnmetRule;
+import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import java.util.Set;
 
 /**

@@ -1,8 +1,8 @@
 package dev.holdpoint.forge;
 
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.Forge.UnmetRule;
-import dev.holdpoint.ports.Forge.UnmetRule.Kind;
+import dev.holdpoint.ports.forge.Forge.UnmetRule;
+import dev.holdpoint.ports.forge.Forge.UnmetRule.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.holdpoint.git;
 
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.holdpoint.git;
 
 import dev.holdpoint.core.approval.SshSigner;
-import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.eclipse.jgit.lib.ObjectId;

@@ -1,7 +1,7 @@
 package dev.holdpoint.git;
 
 import dev.holdpoint.git.UntrustedRefs.Came;
-import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.git.RefMove;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

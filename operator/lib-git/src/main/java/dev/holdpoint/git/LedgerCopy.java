@@ -1,8 +1,8 @@
 package dev.holdpoint.git;
 
 import dev.holdpoint.core.change.RefNames;
-import dev.holdpoint.ports.RefMove;
-import dev.holdpoint.ports.Refs;
+import dev.holdpoint.ports.git.RefMove;
+import dev.holdpoint.ports.git.Refs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

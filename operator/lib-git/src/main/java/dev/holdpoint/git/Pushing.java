@@ -1,8 +1,8 @@
 package dev.holdpoint.git;
 
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.holdpoint.git;
 
 import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.change.RefNames;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.jgit.transport.RefSpec;

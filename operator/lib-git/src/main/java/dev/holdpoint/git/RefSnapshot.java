@@ -1,7 +1,7 @@
 package dev.holdpoint.git;
 
-import dev.holdpoint.ports.RefMove;
-import dev.holdpoint.ports.Refs;
+import dev.holdpoint.ports.git.RefMove;
+import dev.holdpoint.ports.git.Refs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

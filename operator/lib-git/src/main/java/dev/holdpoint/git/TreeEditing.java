@@ -2,7 +2,7 @@ package dev.holdpoint.git;
 
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.TreeEntry;
-import dev.holdpoint.ports.CommitDraft.FileWrite;
+import dev.holdpoint.ports.git.CommitDraft.FileWrite;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package dev.holdpoint.git;
 
 import dev.holdpoint.git.UntrustedRefs.Came;
-import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.git.Refs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

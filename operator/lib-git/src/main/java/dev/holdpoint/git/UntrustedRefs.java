@@ -1,9 +1,9 @@
 package dev.holdpoint.git;
 
 import dev.holdpoint.core.change.RefNames;
-import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Unavailable;
-import dev.holdpoint.ports.UntrustedRef;
+import dev.holdpoint.ports.git.Refs;
+import dev.holdpoint.ports.git.UntrustedRef;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

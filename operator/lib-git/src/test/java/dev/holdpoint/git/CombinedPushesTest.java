@@ -2,8 +2,8 @@ package dev.holdpoint.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.git.ServedHistory.Server;
-import dev.holdpoint.ports.Refs;
-import dev.holdpoint.ports.UntrustedRef;
+import dev.holdpoint.ports.git.Refs;
+import dev.holdpoint.ports.git.UntrustedRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

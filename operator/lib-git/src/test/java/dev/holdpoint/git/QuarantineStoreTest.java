@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.core.change.TreeEntry;
-import dev.holdpoint.ports.CommitDraft;
-import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Unavailable;
-import dev.holdpoint.ports.UntrustedRef;
+import dev.holdpoint.ports.git.CommitDraft;
+import dev.holdpoint.ports.git.Refs;
+import dev.holdpoint.ports.git.UntrustedRef;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.holdpoint.git;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.ports.RefMove;
-import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.git.RefMove;
+import dev.holdpoint.ports.git.Refs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

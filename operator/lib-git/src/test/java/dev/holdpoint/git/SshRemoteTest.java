@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.core.approval.SshPrivateKey;
-import dev.holdpoint.ports.CommitDraft;
-import dev.holdpoint.ports.CommitStyle;
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.git.CommitDraft;
+import dev.holdpoint.ports.git.CommitStyle;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.core.change.ChangeId;
-import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Unavailable;
-import dev.holdpoint.ports.UntrustedRef;
+import dev.holdpoint.ports.git.Refs;
+import dev.holdpoint.ports.git.UntrustedRef;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

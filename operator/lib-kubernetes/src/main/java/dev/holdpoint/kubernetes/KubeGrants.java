@@ -1,6 +1,6 @@
 package dev.holdpoint.kubernetes;
 
-import dev.holdpoint.ports.Grants;
+import dev.holdpoint.ports.run.Grants;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.rbac.Role;

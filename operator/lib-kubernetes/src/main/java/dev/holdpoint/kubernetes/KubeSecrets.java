@@ -1,7 +1,7 @@
 package dev.holdpoint.kubernetes;
 
-import dev.holdpoint.ports.Cipher;
-import dev.holdpoint.ports.SecretStore;
+import dev.holdpoint.ports.run.SecretStore;
+import dev.holdpoint.ports.state.Cipher;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Base64;

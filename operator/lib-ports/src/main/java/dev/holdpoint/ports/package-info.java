@@ -1,2 +1,2 @@
-/** Interfaces to Git, forges, Kubernetes, the engine and run pods, with the values that cross them. */
+/** The failures, clocks and telemetry that all adapters share, and the interfaces for downloads and settings. */
 package dev.holdpoint.ports;

@@ -1,9 +1,9 @@
 package dev.holdpoint.testing;
 
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunClient;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.holdpoint.testing;
 
 import dev.holdpoint.api.SecretValue;
-import dev.holdpoint.ports.SecretStore;
+import dev.holdpoint.ports.run.SecretStore;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;

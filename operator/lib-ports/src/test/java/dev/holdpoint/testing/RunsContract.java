@@ -2,9 +2,9 @@ package dev.holdpoint.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunRequest;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunRequest;
+import dev.holdpoint.ports.run.Runs;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

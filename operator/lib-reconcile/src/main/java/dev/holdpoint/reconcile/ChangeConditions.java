@@ -3,7 +3,7 @@ package dev.holdpoint.reconcile;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.Actor;
-import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.review.text.ChangeProgress;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;

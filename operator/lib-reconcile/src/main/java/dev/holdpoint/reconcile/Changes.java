@@ -2,9 +2,9 @@ package dev.holdpoint.reconcile;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.ChangeIds;
-import dev.holdpoint.ports.ChangeObservation;
 import dev.holdpoint.ports.Pages;
+import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeObservation;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;

@@ -3,7 +3,7 @@ package dev.holdpoint.reconcile;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeObservation;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.ParentChange;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestStatus;
-import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeObservation;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;

@@ -1,6 +1,6 @@
 package dev.holdpoint.reconcile;
 
-import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.forge.Forges;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.concurrent.Executor;

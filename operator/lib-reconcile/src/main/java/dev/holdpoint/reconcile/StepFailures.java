@@ -1,10 +1,10 @@
 package dev.holdpoint.reconcile;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.ChangeIds;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.change.ChangeIds;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.holdpoint.retention;
 
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.PlanSpec;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import java.util.List;
 
 /**

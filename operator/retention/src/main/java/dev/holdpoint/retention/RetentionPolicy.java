@@ -2,7 +2,7 @@ package dev.holdpoint.retention;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.kubernetes.storage.StoredSecret;
-import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeObservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.api.UnappliedSource;
-import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.testing.KubeServer;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Clock;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.kubernetes.storage.StoredSecret;
-import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeObservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.apply.ApplyOutcome;
-import dev.holdpoint.ports.EngineReport;
-import dev.holdpoint.ports.RunApi.Diagnostic;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.run.EngineReport;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
+import dev.holdpoint.ports.state.StateStore;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,14 +1,14 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.RunVariables;
-import dev.holdpoint.ports.StateBackend;
-import dev.holdpoint.ports.StateHead;
-import dev.holdpoint.ports.StateOutputs;
-import dev.holdpoint.ports.StateStore;
-import dev.holdpoint.ports.UpstreamStates;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.RunVariables;
+import dev.holdpoint.ports.state.StateBackend;
+import dev.holdpoint.ports.state.StateHead;
+import dev.holdpoint.ports.state.StateOutputs;
+import dev.holdpoint.ports.state.StateStore;
+import dev.holdpoint.ports.state.UpstreamStates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.BundledEngine;
 import dev.holdpoint.ports.FileDigest;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.BundledEngine;
+import dev.holdpoint.ports.run.RunPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,8 +1,8 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.Engine;
 import dev.holdpoint.ports.FileDigest;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.review.scan.TerragruntFailure;
 import java.io.IOException;
 import java.net.URI;

@@ -1,11 +1,11 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.apply.ApplyProgress;
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.EngineReport;
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Diagnostic;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.EngineReport;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.RunPaths;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.RunPaths;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

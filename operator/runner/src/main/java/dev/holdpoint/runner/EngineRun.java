@@ -1,9 +1,9 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.StackCheck;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.StackCheck;
 import dev.holdpoint.runner.check.ConnectionCheck;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,8 +1,8 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.state.StateStore;
 import java.io.PrintStream;
 import java.util.Optional;
 

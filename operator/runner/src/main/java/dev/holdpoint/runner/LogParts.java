@@ -1,7 +1,7 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.RunLogs;
+import dev.holdpoint.ports.run.RunLogs;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

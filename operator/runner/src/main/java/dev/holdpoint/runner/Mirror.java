@@ -4,7 +4,7 @@ import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.core.plan.ProviderLock.Reading.Sound;
 import dev.holdpoint.ports.PackageHash;
 import dev.holdpoint.ports.ProviderCache;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunPaths;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.RunVariables;
-import dev.holdpoint.ports.StateBackend;
-import dev.holdpoint.ports.StateStore;
-import dev.holdpoint.ports.UpstreamStates;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.RunVariables;
+import dev.holdpoint.ports.state.StateBackend;
+import dev.holdpoint.ports.state.StateStore;
+import dev.holdpoint.ports.state.UpstreamStates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.OutboundSettings;
+import dev.holdpoint.ports.run.OutboundSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

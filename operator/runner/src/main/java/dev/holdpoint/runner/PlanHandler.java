@@ -1,16 +1,16 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.plan.ProviderLock;
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.EngineReport;
-import dev.holdpoint.ports.PlanBundle;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunApi.Diagnostic;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.StackCheck;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.EngineReport;
+import dev.holdpoint.ports.run.PlanBundle;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.StackCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.holdpoint.runner;
 
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.apply.ApplyProgress;
-import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.run.RunApi;
 
 /** Sentences for a run pod's own log. They have no address and no text of the engine, which may contain secrets. */
 final class PodLogText {

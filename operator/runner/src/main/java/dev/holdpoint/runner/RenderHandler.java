@@ -1,9 +1,9 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunPaths;
 import java.util.Optional;
 
 /** The sidecar's handler for a render run: it delivers the plan as JSON, rendered from the plan file alone. */

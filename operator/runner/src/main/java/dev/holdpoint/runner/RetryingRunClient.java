@@ -1,12 +1,12 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunApi.Receipt;
-import dev.holdpoint.ports.RunClient;
 import dev.holdpoint.ports.Sleeper;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunApi.Receipt;
+import dev.holdpoint.ports.run.RunClient;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.PlanBundle;
-import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.PlanBundle;
+import dev.holdpoint.ports.run.RunApi.Assignment;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -1,7 +1,7 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.RunVariables;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.RunVariables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

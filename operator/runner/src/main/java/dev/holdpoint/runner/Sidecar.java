@@ -1,14 +1,14 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLogs;
-import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLogs;
+import dev.holdpoint.ports.run.RunPaths;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.StateHead;
-import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.state.StateHead;
+import dev.holdpoint.ports.state.StateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

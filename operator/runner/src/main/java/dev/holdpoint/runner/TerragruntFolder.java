@@ -3,7 +3,7 @@ package dev.holdpoint.runner;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.review.scan.TerragruntFailure;
 import java.io.IOException;
 import java.nio.file.Files;

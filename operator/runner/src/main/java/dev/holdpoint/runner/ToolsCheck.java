@@ -1,8 +1,8 @@
 package dev.holdpoint.runner;
 
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunVariables;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunVariables;
 import java.util.Map;
 import java.util.Optional;
 

@@ -2,11 +2,11 @@ package dev.holdpoint.runner;
 
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
-import dev.holdpoint.ports.EngineReport;
-import dev.holdpoint.ports.PlanBundle;
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Diagnostic;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.EngineReport;
+import dev.holdpoint.ports.run.PlanBundle;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.RunPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

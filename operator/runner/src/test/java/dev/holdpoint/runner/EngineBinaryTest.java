@@ -3,7 +3,7 @@ package dev.holdpoint.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.holdpoint.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.StateStore;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.ports.PackageHash;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package dev.holdpoint.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunApi.Diagnostic;
-import dev.holdpoint.ports.RunApi.Receipt;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.RunApi.Receipt;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.review.engine.TofuEngine;
 import java.io.IOException;
 import java.io.OutputStream;

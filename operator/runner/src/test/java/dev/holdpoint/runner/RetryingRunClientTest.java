@@ -2,12 +2,12 @@ package dev.holdpoint.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunApi.Receipt;
-import dev.holdpoint.ports.RunClient;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunApi.Receipt;
+import dev.holdpoint.ports.run.RunClient;
 import dev.holdpoint.testing.InstantSleeper;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

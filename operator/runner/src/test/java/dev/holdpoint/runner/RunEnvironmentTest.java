@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.RunVariables;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.RunVariables;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,9 +3,9 @@ package dev.holdpoint.runner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.RunLogs;
-import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.run.RunLogs;
+import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.review.engine.TofuEngine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package dev.holdpoint.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunApi.RunPod;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.RunPod;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.review.engine.TofuEngine;
 import dev.holdpoint.testing.MemoryRunApi;
 import java.io.IOException;

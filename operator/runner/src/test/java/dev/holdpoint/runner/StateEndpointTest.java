@@ -2,8 +2,8 @@ package dev.holdpoint.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.runner.StateEndpoint.Answer;
 import dev.holdpoint.runner.StateEndpoint.Request;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package dev.holdpoint.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunVariables;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

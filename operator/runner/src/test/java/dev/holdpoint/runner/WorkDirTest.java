@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.review.engine.TofuEngine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.holdpoint.admission.policy;
 
 import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
-import dev.holdpoint.ports.SecretStore;
+import dev.holdpoint.ports.run.SecretStore;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

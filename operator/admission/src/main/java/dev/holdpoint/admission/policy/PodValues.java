@@ -1,8 +1,8 @@
 package dev.holdpoint.admission.policy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.ports.OutboundSettings;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.run.OutboundSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.holdpoint.app.credentials;
 
 import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.ModuleLogin;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.git.GitLogin;
 import dev.holdpoint.settings.TextEncoding;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,7 +1,7 @@
 package dev.holdpoint.app.credentials;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.ports.GitLogin;
+import dev.holdpoint.ports.git.GitLogin;
 
 /** A process's Git credentials. Both methods throw {@code Stalled} if it has none for exactly the repository's URL. */
 public interface GitLogins {

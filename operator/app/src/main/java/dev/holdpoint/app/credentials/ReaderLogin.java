@@ -1,9 +1,9 @@
 package dev.holdpoint.app.credentials;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.ports.GitLogin;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.git.GitLogin;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;

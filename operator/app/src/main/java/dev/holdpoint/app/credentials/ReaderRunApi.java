@@ -1,11 +1,11 @@
 package dev.holdpoint.app.credentials;
 
 import dev.holdpoint.controller.ControllerWiring;
-import dev.holdpoint.ports.GitLogin;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.git.GitLogin;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.RoleDependencies;
 import java.util.Optional;

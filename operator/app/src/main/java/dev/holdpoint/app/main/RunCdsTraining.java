@@ -1,10 +1,10 @@
 package dev.holdpoint.app.main;
 
 import dev.holdpoint.app.runs.RunRehearsal;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunEndpoint;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunEndpoint;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.runner.transport.RunApiClient;
 import dev.holdpoint.runner.transport.RunApiServer;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.holdpoint.app.process;
 
-import dev.holdpoint.ports.OutboundSettings;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.run.OutboundSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

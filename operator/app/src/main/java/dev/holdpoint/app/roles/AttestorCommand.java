@@ -6,7 +6,7 @@ import dev.holdpoint.attestor.AttestorWiring;
 import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.aws.recovery.AwsRecoveryPoints;
 import dev.holdpoint.core.approval.SshSigner;
-import dev.holdpoint.ports.RunEndpoint;
+import dev.holdpoint.ports.run.RunEndpoint;
 import dev.holdpoint.reconcile.RoleDependencies;
 import java.util.Map;
 import java.util.Optional;

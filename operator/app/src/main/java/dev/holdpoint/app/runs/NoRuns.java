@@ -1,8 +1,8 @@
 package dev.holdpoint.app.runs;
 
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunRequest;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunRequest;
+import dev.holdpoint.ports.run.Runs;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

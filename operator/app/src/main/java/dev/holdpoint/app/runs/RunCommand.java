@@ -1,10 +1,10 @@
 package dev.holdpoint.app.runs;
 
 import dev.holdpoint.app.process.ServerLimits;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLogs;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLogs;
+import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.review.engine.TofuEngine;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.runner.Sidecar;

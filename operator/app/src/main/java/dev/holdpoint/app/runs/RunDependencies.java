@@ -1,9 +1,9 @@
 package dev.holdpoint.app.runs;
 
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunLogs;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunLogs;
+import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.runner.ApplyGate;
 
 /**

@@ -4,7 +4,7 @@ import dev.holdpoint.admission.canary.Canary;
 import dev.holdpoint.admission.policy.RuleTrouble;
 import dev.holdpoint.app.metrics.ProcessMetrics;
 import dev.holdpoint.app.process.PeriodicRunner;
-import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.run.Installation;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;

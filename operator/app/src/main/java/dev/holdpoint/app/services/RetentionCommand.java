@@ -3,7 +3,7 @@ package dev.holdpoint.app.services;
 import dev.holdpoint.app.metrics.ProcessMetrics;
 import dev.holdpoint.app.process.PeriodicRunner;
 import dev.holdpoint.kubernetes.storage.StorageUsage;
-import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.retention.FinishedChanges;
 import dev.holdpoint.retention.KubeRetention;
 import io.micrometer.core.instrument.FunctionCounter;

@@ -2,9 +2,9 @@ package dev.holdpoint.app.credentials;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.GitLogin;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.git.GitLogin;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunKind;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.encryption.CipherKeys;
-import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.state.Cipher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.holdpoint.app.main;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.runs.RunCommand;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunPaths;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

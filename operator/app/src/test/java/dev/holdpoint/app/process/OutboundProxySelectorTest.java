@@ -3,8 +3,8 @@ package dev.holdpoint.app.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.ports.OutboundSettings;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.OutboundSettings;
+import dev.holdpoint.ports.run.RunPaths;
 import java.net.Proxy;
 import java.net.URI;
 import java.util.HashMap;

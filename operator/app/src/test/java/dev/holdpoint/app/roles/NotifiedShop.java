@@ -3,7 +3,7 @@ package dev.holdpoint.app.roles;
 import dev.holdpoint.app.credentials.SecretDecryption;
 import dev.holdpoint.controller.notifications.Notifier;
 import dev.holdpoint.forge.http.HttpNotificationSender;
-import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.RoleDependencies;

@@ -8,7 +8,7 @@ import dev.holdpoint.app.credentials.ReaderLogin;
 import dev.holdpoint.app.roles.Adapters;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.RefScope;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.RunPaths;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.holdpoint.runner.gate;
 
-import dev.holdpoint.ports.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunApi.Assignment;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;

@@ -1,10 +1,10 @@
 package dev.holdpoint.attestor.copies;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.ports.StateVersions;
 import dev.holdpoint.ports.copies.CopyArchive;
 import dev.holdpoint.ports.copies.CopyStores;
 import dev.holdpoint.ports.copies.StoredStates;
+import dev.holdpoint.ports.state.StateVersions;
 import java.util.Optional;
 
 /** The adapters and keys with which the attestor copies states, and expires those that have a copy. */

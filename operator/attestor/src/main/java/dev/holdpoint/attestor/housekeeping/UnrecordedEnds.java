@@ -6,7 +6,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
-import dev.holdpoint.ports.LedgerReader;
+import dev.holdpoint.ports.git.LedgerReader;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.reconcile.context.ChangeContext;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.Shop;

@@ -10,7 +10,7 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.SettingsReader;
-import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.settings.YamlMistake;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

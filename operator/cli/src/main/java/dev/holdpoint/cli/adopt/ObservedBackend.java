@@ -5,7 +5,7 @@ import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.cli.adopt.CloudUse.Cloud;
-import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.ports.state.StateBackend;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.SettingsProblem;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.storage.StateClient;
-import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;

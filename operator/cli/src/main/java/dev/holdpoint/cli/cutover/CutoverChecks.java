@@ -12,7 +12,7 @@ import dev.holdpoint.cli.doctor.DoctorReport;
 import dev.holdpoint.cli.doctor.ForgeFindings;
 import dev.holdpoint.cli.doctor.StackFindings;
 import dev.holdpoint.core.approval.Origin;
-import dev.holdpoint.ports.ForgeAudit;
+import dev.holdpoint.ports.forge.ForgeAudit;
 import dev.holdpoint.review.text.Sentences;
 import java.time.Clock;
 import java.util.ArrayList;

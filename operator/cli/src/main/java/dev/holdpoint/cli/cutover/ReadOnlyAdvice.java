@@ -3,7 +3,7 @@ package dev.holdpoint.cli.cutover;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.cli.ShellWord;
-import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.ports.state.StateBackend;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

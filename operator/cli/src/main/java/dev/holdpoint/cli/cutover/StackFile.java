@@ -8,7 +8,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.ports.state.StateBackend;
 import dev.holdpoint.settings.edit.SettingsYaml;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import dev.holdpoint.cli.clone.StackEntries;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Proven;
-import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.ports.state.StateBackend;
 import java.util.Optional;
 
 /**

@@ -15,7 +15,7 @@ import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
-import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.retention.RetentionLease;
 import dev.holdpoint.settings.ApplyPreconditions;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -7,7 +7,7 @@ import dev.holdpoint.api.ForgeProblemStatus;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
-import dev.holdpoint.ports.ForgeAudit.Account;
+import dev.holdpoint.ports.forge.ForgeAudit.Account;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

@@ -8,7 +8,7 @@ import dev.holdpoint.api.ParentChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.cli.ChangeState;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.follow;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLogs;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLogs;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;

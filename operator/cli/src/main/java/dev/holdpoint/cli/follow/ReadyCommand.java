@@ -2,7 +2,7 @@ package dev.holdpoint.cli.follow;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -9,7 +9,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProgressStatus;
 import dev.holdpoint.api.ResourceProgress;
 import dev.holdpoint.cli.ChangeState;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.review.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.cli.init.CloudAnswers.Pair;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.ports.state.StateBackend;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

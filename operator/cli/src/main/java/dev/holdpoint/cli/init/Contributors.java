@@ -8,7 +8,7 @@ import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.forge.setup.ForgeDirectory;
-import dev.holdpoint.ports.CommitStyle;
+import dev.holdpoint.ports.git.CommitStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -20,7 +20,7 @@ import dev.holdpoint.cli.ci.CiFiles;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Holds;
-import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.ports.state.StateBackend;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.edit.SettingsYaml;

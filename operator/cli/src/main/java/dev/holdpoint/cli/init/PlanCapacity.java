@@ -1,6 +1,6 @@
 package dev.holdpoint.cli.init;
 
-import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.run.Installation;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;

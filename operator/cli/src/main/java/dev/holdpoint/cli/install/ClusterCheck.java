@@ -15,7 +15,7 @@ import dev.holdpoint.cli.folder.ChartValues;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;
-import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.run.Installation;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -8,7 +8,7 @@ import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.doctor.ForgeFindings;
 import dev.holdpoint.cli.folder.FolderSettings;
 import dev.holdpoint.kubernetes.KubeFailure;
-import dev.holdpoint.ports.ForgeAudit.Account;
+import dev.holdpoint.ports.forge.ForgeAudit.Account;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;

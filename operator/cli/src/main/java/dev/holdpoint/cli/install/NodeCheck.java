@@ -3,7 +3,7 @@ package dev.holdpoint.cli.install;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.folder.ChartValues;
-import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.run.RunLabels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSpec;

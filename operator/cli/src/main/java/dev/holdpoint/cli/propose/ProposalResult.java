@@ -9,7 +9,7 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.core.flow.Actor;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;

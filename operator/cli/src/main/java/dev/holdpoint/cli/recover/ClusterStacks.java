@@ -10,7 +10,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.kubernetes.KubeFailure;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;

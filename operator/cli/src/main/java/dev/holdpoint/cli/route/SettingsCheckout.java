@@ -6,7 +6,7 @@ import dev.holdpoint.cli.clone.TreeWriter;
 import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.SettingsTree;
 import dev.holdpoint.core.change.TreeEntry;
-import dev.holdpoint.ports.CommitStyle;
+import dev.holdpoint.ports.git.CommitStyle;
 import dev.holdpoint.settings.TextEncoding;
 import dev.holdpoint.settings.proposal.SettingsFiles;
 import java.nio.file.Path;

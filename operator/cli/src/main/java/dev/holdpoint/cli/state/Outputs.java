@@ -14,7 +14,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.StateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.SortedMap;

@@ -7,7 +7,7 @@ import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.storage.StoredState;
-import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.state.Cipher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,7 +7,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.RegisteredState;
 import dev.holdpoint.core.plan.StateReading;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.review.derive.ImportDerivation;
 import dev.holdpoint.review.engine.StateJson;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.cli.adopt.Adoption.DraftedStack;
-import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.ports.state.StateBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

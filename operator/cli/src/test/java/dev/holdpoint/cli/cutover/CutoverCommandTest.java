@@ -25,7 +25,7 @@ import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
-import dev.holdpoint.ports.StackCheck;
+import dev.holdpoint.ports.run.StackCheck;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.nio.file.Files;

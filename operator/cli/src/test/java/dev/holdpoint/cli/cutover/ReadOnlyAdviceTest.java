@@ -2,7 +2,7 @@ package dev.holdpoint.cli.cutover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.StateBackend;
+import dev.holdpoint.ports.state.StateBackend;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

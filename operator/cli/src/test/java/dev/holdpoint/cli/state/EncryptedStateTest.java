@@ -12,7 +12,7 @@ import dev.holdpoint.encryption.CipherKeys;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.encryption.PrivateKeys;
 import dev.holdpoint.kubernetes.storage.KubeStateStore;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;

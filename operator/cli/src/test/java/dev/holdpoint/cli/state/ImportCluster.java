@@ -10,7 +10,7 @@ import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
-import dev.holdpoint.ports.Installation;
+import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.testing.KubeServer;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.stateimport.StateFile;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.StateStore;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;

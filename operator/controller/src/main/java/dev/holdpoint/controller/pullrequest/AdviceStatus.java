@@ -1,7 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Forge.CommitStatus;
+import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.forge.Forge.CommitStatus;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;

@@ -1,7 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.core.flow.pullrequest.PlanGroup;
-import dev.holdpoint.ports.PlanScopes;
+import dev.holdpoint.ports.change.PlanScopes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;

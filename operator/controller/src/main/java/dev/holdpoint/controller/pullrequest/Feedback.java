@@ -8,7 +8,7 @@ import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.review.text.PermissionText;
 import java.util.List;

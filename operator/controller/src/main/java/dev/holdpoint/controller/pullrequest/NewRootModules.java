@@ -7,7 +7,7 @@ import dev.holdpoint.core.scan.MovedRoot;
 import dev.holdpoint.core.scan.RootFolders;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.review.text.NewRootNotice;

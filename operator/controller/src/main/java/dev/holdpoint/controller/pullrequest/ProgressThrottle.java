@@ -1,7 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.review.text.GroupText;
 import java.nio.charset.StandardCharsets;

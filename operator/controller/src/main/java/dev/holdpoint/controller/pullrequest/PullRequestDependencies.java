@@ -1,7 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.core.approval.SshSigner;
-import dev.holdpoint.ports.Forges;
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.Alarms;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Lister;

@@ -13,7 +13,7 @@ import dev.holdpoint.core.flow.pullrequest.PullRequestStep;
 import dev.holdpoint.core.flow.pullrequest.PullState;
 import dev.holdpoint.core.flow.pullrequest.Replies;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.ChangeBatches;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;

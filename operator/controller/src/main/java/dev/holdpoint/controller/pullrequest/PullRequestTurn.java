@@ -1,6 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.reconcile.watch.ObservedForge;
 import java.util.HashMap;

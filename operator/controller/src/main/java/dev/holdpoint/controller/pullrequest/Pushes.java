@@ -1,8 +1,8 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.core.flow.pullrequest.Reply;
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.util.List;
 import java.util.Optional;

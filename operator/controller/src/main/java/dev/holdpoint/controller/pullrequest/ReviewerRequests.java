@@ -9,7 +9,7 @@ import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.KeptTiers;

@@ -11,7 +11,7 @@ import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.NameList;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.text.ChangeProgress;

@@ -1,7 +1,7 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.housekeeping.Throttle;

@@ -2,7 +2,7 @@ package dev.holdpoint.controller.runs;
 
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.RunApi;
+import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.flow.pullrequest.CommandProblem;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import java.time.Instant;
 import java.util.List;

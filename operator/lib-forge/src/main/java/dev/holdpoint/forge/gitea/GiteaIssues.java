@@ -3,7 +3,7 @@ package dev.holdpoint.forge.gitea;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
-import dev.holdpoint.ports.ForgeIssues;
+import dev.holdpoint.ports.forge.ForgeIssues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import dev.holdpoint.core.approval.AddressText;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.RemarkList;
 import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
-import dev.holdpoint.ports.Forge.Remark;
+import dev.holdpoint.ports.forge.Forge.Remark;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.holdpoint.forge.gitea;
 
 import dev.holdpoint.forge.http.RestClient;
-import dev.holdpoint.ports.ForgeAudit.Account;
-import dev.holdpoint.ports.ForgeAudit.Problem;
+import dev.holdpoint.ports.forge.ForgeAudit.Account;
+import dev.holdpoint.ports.forge.ForgeAudit.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -2,8 +2,8 @@ package dev.holdpoint.forge.github;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.http.JsonFields;
-import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.forge.Forge;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static dev.holdpoint.forge.http.JsonFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

@@ -6,7 +6,7 @@ import static dev.holdpoint.forge.http.JsonFields.time;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.forge.http.RestClient;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.holdpoint.forge.github;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.http.JsonFields;
-import dev.holdpoint.ports.ForgeAudit;
+import dev.holdpoint.ports.forge.ForgeAudit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

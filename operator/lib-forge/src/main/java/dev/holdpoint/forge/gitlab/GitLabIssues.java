@@ -5,7 +5,7 @@ import static dev.holdpoint.forge.gitlab.GitLabText.QUICK_ACTIONS;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
-import dev.holdpoint.ports.ForgeIssues;
+import dev.holdpoint.ports.forge.ForgeIssues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.forge.RemarkList;
 import dev.holdpoint.forge.http.JsonFields;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;

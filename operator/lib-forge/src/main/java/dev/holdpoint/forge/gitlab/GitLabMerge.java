@@ -3,8 +3,8 @@ package dev.holdpoint.forge.gitlab;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.MergeResults;
 import dev.holdpoint.forge.http.RestClient;
-import dev.holdpoint.ports.Forge.MergeResult;
-import dev.holdpoint.ports.Forge.UnmetRule;
+import dev.holdpoint.ports.forge.Forge.MergeResult;
+import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import java.util.Map;
 import java.util.Optional;
 

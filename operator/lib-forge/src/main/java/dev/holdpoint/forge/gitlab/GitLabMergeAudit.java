@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.forge.MergeProblems;
 import dev.holdpoint.forge.http.JsonFields;
-import dev.holdpoint.ports.ForgeAudit.Problem;
+import dev.holdpoint.ports.forge.ForgeAudit.Problem;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package dev.holdpoint.forge.gitlab;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

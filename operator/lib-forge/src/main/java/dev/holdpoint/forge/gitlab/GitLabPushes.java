@@ -6,8 +6,8 @@ import static dev.holdpoint.forge.http.JsonFields.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.http.RestClient;
-import dev.holdpoint.ports.Forge.Push;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.forge.Forge.Push;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

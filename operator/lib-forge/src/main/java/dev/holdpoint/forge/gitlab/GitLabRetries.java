@@ -2,7 +2,7 @@ package dev.holdpoint.forge.gitlab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.http.JsonFields;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.LedgerFolder;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

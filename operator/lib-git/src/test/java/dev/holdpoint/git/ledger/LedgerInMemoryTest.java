@@ -1,7 +1,7 @@
 package dev.holdpoint.git.ledger;
 
 import dev.holdpoint.core.change.RefNames;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.holdpoint.git.ledger;
 
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.git.JGitRepository;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.ports.Ledger;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.git.Ledger;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -3,11 +3,11 @@ package dev.holdpoint.git.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.change.TreeEntry;
-import dev.holdpoint.ports.CommitDraft;
-import dev.holdpoint.ports.CommitDraft.FileWrite;
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft.FileWrite;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.testing.Shop;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

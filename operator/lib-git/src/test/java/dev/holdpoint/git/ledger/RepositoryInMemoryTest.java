@@ -1,6 +1,6 @@
 package dev.holdpoint.git.ledger;
 
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 
 /** The remote that the ledger's own tests stand on. */
 class RepositoryInMemoryTest implements RepositoryContract {

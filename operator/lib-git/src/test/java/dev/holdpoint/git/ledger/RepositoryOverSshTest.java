@@ -2,7 +2,7 @@ package dev.holdpoint.git.ledger;
 
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.SshGit;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.testing.GitShop;
 import java.nio.file.Path;
 import java.util.ArrayList;

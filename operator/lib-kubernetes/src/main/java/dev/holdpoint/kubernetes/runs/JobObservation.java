@@ -1,10 +1,10 @@
 package dev.holdpoint.kubernetes.runs;
 
-import dev.holdpoint.ports.RunEndpoint;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLabels;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.RunEndpoint;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.Runs;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,12 +1,12 @@
 package dev.holdpoint.kubernetes.runs;
 
 import dev.holdpoint.kubernetes.KubeFailure;
-import dev.holdpoint.ports.PodProof;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunEndpoint;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLabels;
-import dev.holdpoint.ports.RunPaths;
+import dev.holdpoint.ports.run.PodProof;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunEndpoint;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
+import dev.holdpoint.ports.run.RunPaths;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.authentication.TokenReview;

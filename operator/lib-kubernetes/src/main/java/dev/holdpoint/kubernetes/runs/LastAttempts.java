@@ -1,6 +1,6 @@
 package dev.holdpoint.kubernetes.runs;
 
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunKind;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

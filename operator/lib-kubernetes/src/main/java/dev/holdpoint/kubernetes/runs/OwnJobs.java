@@ -1,6 +1,6 @@
 package dev.holdpoint.kubernetes.runs;
 
-import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.run.RunLabels;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.time.Clock;

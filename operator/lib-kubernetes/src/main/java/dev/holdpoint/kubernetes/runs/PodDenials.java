@@ -2,7 +2,7 @@ package dev.holdpoint.kubernetes.runs;
 
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.kubernetes.KubeFailure;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.Runs;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;

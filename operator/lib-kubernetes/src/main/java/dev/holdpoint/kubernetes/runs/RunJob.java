@@ -1,14 +1,14 @@
 package dev.holdpoint.kubernetes.runs;
 
 import dev.holdpoint.api.RunLimits;
-import dev.holdpoint.ports.ChangeIds;
-import dev.holdpoint.ports.Installation;
-import dev.holdpoint.ports.RunEndpoint;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLabels;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.RunRequest;
-import dev.holdpoint.ports.RunVariables;
+import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.run.Installation;
+import dev.holdpoint.ports.run.RunEndpoint;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.RunRequest;
+import dev.holdpoint.ports.run.RunVariables;
 import dev.holdpoint.review.derive.StackEngine;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;

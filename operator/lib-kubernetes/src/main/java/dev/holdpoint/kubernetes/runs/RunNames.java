@@ -2,8 +2,8 @@ package dev.holdpoint.kubernetes.runs;
 
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.Namespaces;
-import dev.holdpoint.ports.RunEndpoint;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunEndpoint;
+import dev.holdpoint.ports.run.RunKind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.holdpoint.kubernetes.runs;
 
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunRequest;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;

@@ -1,10 +1,10 @@
 package dev.holdpoint.kubernetes.runs;
 
 import dev.holdpoint.api.ProviderSpec;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLabels;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.RunRequest;
 import dev.holdpoint.review.derive.CloudEnvironment;
 import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.StackPrograms;

@@ -2,9 +2,9 @@ package dev.holdpoint.kubernetes.runs;
 
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.NotYet;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLabels;
-import dev.holdpoint.ports.RunRequest;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
+import dev.holdpoint.ports.run.RunRequest;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.time.Clock;

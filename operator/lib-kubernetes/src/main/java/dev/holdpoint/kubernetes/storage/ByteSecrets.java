@@ -3,7 +3,7 @@ package dev.holdpoint.kubernetes.storage;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.StateStore;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

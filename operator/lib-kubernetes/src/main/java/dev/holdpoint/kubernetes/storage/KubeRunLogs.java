@@ -2,10 +2,10 @@ package dev.holdpoint.kubernetes.storage;
 
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.Namespaces;
-import dev.holdpoint.ports.Cipher;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLogs;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLogs;
+import dev.holdpoint.ports.state.Cipher;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.holdpoint.kubernetes.storage;
 
-import dev.holdpoint.ports.Cipher;
+import dev.holdpoint.ports.state.Cipher;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.holdpoint.kubernetes.storage;
 
-import dev.holdpoint.ports.StoredVersion.Facts;
+import dev.holdpoint.ports.state.StoredVersion.Facts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

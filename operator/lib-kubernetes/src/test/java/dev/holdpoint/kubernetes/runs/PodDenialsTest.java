@@ -2,7 +2,7 @@ package dev.holdpoint.kubernetes.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.testing.KubeServer;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;

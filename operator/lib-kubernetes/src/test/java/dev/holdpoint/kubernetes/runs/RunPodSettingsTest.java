@@ -3,11 +3,11 @@ package dev.holdpoint.kubernetes.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.ports.Installation;
-import dev.holdpoint.ports.OutboundSettings;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunRequest;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.run.Installation;
+import dev.holdpoint.ports.run.OutboundSettings;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunRequest;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

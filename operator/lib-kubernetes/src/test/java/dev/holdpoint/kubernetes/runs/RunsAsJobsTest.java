@@ -1,10 +1,10 @@
 package dev.holdpoint.kubernetes.runs;
 
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLabels;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.RunRequest;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.RunRequest;
+import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.testing.KubeServer;
 import dev.holdpoint.testing.RunsContract;
 import io.fabric8.kubernetes.api.model.Pod;

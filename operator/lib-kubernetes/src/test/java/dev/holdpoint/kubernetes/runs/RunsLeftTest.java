@@ -3,10 +3,10 @@ package dev.holdpoint.kubernetes.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.kubernetes.Namespaces;
-import dev.holdpoint.ports.RunEndpoint;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.RunEndpoint;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.testing.KubeServer;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.StateHistory;
-import dev.holdpoint.ports.StoredVersion;
+import dev.holdpoint.ports.state.Cipher;
+import dev.holdpoint.ports.state.StateHistory;
+import dev.holdpoint.ports.state.StoredVersion;
 import dev.holdpoint.testing.KubeServer;
 import dev.holdpoint.testing.StoredHistory;
 import java.util.Base64;

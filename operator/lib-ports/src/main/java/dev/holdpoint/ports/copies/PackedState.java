@@ -1,9 +1,9 @@
 package dev.holdpoint.ports.copies;
 
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.Cipher;
-import dev.holdpoint.ports.StateHead;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.state.Cipher;
+import dev.holdpoint.ports.state.StateHead;
+import dev.holdpoint.ports.state.StateStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

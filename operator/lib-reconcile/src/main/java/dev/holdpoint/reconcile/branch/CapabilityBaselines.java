@@ -8,7 +8,7 @@ import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.ModulePin;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.StackInputs;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.AllowedCommit;
 import dev.holdpoint.reconcile.context.AppliedCommit;

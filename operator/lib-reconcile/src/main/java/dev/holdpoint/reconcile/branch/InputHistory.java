@@ -8,7 +8,7 @@ import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.scan.InputPaths;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.AppliedCommit;

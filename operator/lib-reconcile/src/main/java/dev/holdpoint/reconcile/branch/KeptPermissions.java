@@ -3,7 +3,7 @@ package dev.holdpoint.reconcile.branch;
 import dev.holdpoint.core.approval.PlanAllowance;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.verdict.input.Edition;
-import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.git.RefMove;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.EffectivePolicies;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import dev.holdpoint.core.ledger.StagingRecord;
 import dev.holdpoint.core.plan.CommittedLock;
 import dev.holdpoint.core.plan.ProviderLock;
 import dev.holdpoint.core.scan.VersionRange;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.modules.ModulePins;
 import dev.holdpoint.review.derive.StackLock;

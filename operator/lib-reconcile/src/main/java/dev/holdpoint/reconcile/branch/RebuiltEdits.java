@@ -3,7 +3,7 @@ package dev.holdpoint.reconcile.branch;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.ModulePackage;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.ChangeContext;

@@ -9,7 +9,7 @@ import dev.holdpoint.core.flow.InputVersions;
 import dev.holdpoint.core.ledger.InputVersion;
 import dev.holdpoint.core.plan.CommittedLock;
 import dev.holdpoint.core.scan.InputPaths;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Caches;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.RecordedStack;

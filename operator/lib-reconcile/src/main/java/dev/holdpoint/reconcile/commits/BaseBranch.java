@@ -4,8 +4,8 @@ import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.RepoPath;
-import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.git.Refs;
 import java.util.List;
 
 /**

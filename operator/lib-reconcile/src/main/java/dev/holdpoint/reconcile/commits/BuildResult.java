@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.change.EditFinding;
-import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

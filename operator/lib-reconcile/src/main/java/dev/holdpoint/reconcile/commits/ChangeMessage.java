@@ -2,8 +2,8 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.text.ForgeReferences;
-import dev.holdpoint.ports.ChangeIds;
-import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.review.redaction.CredentialFormats;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

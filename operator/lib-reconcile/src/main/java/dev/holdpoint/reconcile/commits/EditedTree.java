@@ -2,8 +2,8 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.TreeEntry;
-import dev.holdpoint.ports.CommitDraft.FileWrite;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.CommitDraft.FileWrite;
+import dev.holdpoint.ports.git.Repository;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

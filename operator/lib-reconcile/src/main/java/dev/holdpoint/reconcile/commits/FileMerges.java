@@ -2,7 +2,7 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.LazyFact;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;

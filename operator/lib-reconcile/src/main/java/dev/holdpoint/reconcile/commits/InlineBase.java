@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import java.util.Optional;
 
 /** Finds the commit on which a change's inline edits were made. */

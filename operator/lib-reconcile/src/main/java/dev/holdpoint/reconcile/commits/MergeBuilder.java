@@ -1,8 +1,8 @@
 package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.CommitDraft;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.CommitDraft;
+import dev.holdpoint.ports.git.Repository;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;

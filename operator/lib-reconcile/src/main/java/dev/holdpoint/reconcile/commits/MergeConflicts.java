@@ -3,7 +3,7 @@ package dev.holdpoint.reconcile.commits;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.Requested;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

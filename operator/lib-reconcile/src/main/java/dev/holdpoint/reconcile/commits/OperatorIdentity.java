@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.approval.SshSigner;
-import dev.holdpoint.ports.CommitDraft.Ident;
+import dev.holdpoint.ports.git.CommitDraft.Ident;
 
 /**
  * The operator's identity as a Git committer.

@@ -2,9 +2,9 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.intake.Requester;
-import dev.holdpoint.ports.CommitDraft;
-import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.git.CommitDraft;
+import dev.holdpoint.ports.git.Repository;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.commits;
 
-import dev.holdpoint.ports.CommitDraft.FileWrite;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.CommitDraft.FileWrite;
+import dev.holdpoint.ports.git.Repository;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

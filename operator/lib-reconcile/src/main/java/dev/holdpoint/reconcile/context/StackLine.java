@@ -6,7 +6,7 @@ import dev.holdpoint.api.LineStatus;
 import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.LinePlace;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.review.text.ChangeProgress;

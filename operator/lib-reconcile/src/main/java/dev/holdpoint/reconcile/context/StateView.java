@@ -11,7 +11,7 @@ import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.flow.Basis;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.review.derive.SettingsInForce;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.edits;
 
 import dev.holdpoint.core.change.EditFinding;
-import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.edits;
 
 import dev.holdpoint.core.approval.SshSigner;
-import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.commits.PreviewCommit;

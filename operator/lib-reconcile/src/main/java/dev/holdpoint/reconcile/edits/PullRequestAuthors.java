@@ -9,7 +9,7 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.Proven;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;

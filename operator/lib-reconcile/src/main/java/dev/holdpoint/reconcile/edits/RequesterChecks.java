@@ -7,7 +7,7 @@ import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.intake.Requester;
-import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.state.StateImports;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.core.scan.StackInputs;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Caches;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.RecordedStack;

@@ -7,7 +7,7 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.CommitStyle;
+import dev.holdpoint.ports.git.CommitStyle;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.settings.RosterHistory;
 import java.util.List;

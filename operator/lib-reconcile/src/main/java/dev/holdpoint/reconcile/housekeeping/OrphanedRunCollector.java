@@ -1,11 +1,11 @@
 package dev.holdpoint.reconcile.housekeeping;
 
-import dev.holdpoint.ports.Grants;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.Runs;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.run.Grants;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.Runs;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.RunReports;

@@ -2,7 +2,7 @@ package dev.holdpoint.reconcile.modules;
 
 import dev.holdpoint.core.scan.ModulePin;
 import dev.holdpoint.core.scan.ModuleRequest;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.flow.pullrequest.CommandProblem;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -2,8 +2,8 @@ package dev.holdpoint.reconcile.pullrequest;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.ChangeIds;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.ChangeGroup;

@@ -6,7 +6,7 @@ import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;

@@ -7,7 +7,7 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
-import dev.holdpoint.ports.PlanBundle;
+import dev.holdpoint.ports.run.PlanBundle;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.branch.RebuiltEdits;
 import dev.holdpoint.reconcile.context.ChangeContext;

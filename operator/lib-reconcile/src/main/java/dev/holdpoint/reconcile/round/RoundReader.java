@@ -4,7 +4,7 @@ import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Basis;
-import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.reconcile.MemoryBudget;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.branch.ChangeBranch;

@@ -1,9 +1,9 @@
 package dev.holdpoint.reconcile.runs;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLogs;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLogs;
 import dev.holdpoint.reconcile.BoundedCache;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package dev.holdpoint.reconcile.runs;
 
 import dev.holdpoint.core.apply.ApplyOutcome;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

@@ -2,7 +2,7 @@ package dev.holdpoint.reconcile.runs;
 
 import dev.holdpoint.api.RunLimits;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.ports.RunLabels;
+import dev.holdpoint.ports.run.RunLabels;
 import java.time.Duration;
 
 /**

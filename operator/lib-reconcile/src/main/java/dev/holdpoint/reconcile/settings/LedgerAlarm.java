@@ -2,8 +2,8 @@ package dev.holdpoint.reconcile.settings;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Alarms;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -7,7 +7,7 @@ import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.verdict.dataloss.CloudResource;
 import dev.holdpoint.core.verdict.dataloss.CloudTarget;
 import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
-import dev.holdpoint.ports.ChangeOrigin;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.Lift;
 import java.util.List;

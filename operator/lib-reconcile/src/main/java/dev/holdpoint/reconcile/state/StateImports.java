@@ -2,8 +2,8 @@ package dev.holdpoint.reconcile.state;
 
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.flow.Objection;
-import dev.holdpoint.ports.ChangeOperation;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.ImportDerivation;

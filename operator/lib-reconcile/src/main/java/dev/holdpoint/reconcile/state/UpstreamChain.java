@@ -2,9 +2,9 @@ package dev.holdpoint.reconcile.state;
 
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.ports.SettingsSource;
-import dev.holdpoint.ports.StateOutputs;
-import dev.holdpoint.ports.StateStore;
-import dev.holdpoint.ports.UpstreamStates;
+import dev.holdpoint.ports.state.StateOutputs;
+import dev.holdpoint.ports.state.StateStore;
+import dev.holdpoint.ports.state.UpstreamStates;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.StackUpstreams;
 import java.util.ArrayDeque;

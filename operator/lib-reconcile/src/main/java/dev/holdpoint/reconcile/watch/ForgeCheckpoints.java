@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.watch;
 
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,6 +1,6 @@
 package dev.holdpoint.reconcile.watch;
 
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints.Checkpoint;
 import dev.holdpoint.reconcile.watch.WatchedChanges.Watched;

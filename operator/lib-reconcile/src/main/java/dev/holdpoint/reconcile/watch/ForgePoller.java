@@ -1,9 +1,9 @@
 package dev.holdpoint.reconcile.watch;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.RepositoryTasks;
 import dev.holdpoint.reconcile.watch.WatchedChanges.Watched;
 import java.time.Clock;

@@ -2,9 +2,9 @@ package dev.holdpoint.reconcile.watch;
 
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.LedgerFolder;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.git.Repository;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.holdpoint.reconcile.watch;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.flow.LinePlace;
-import dev.holdpoint.ports.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;

@@ -2,8 +2,8 @@ package dev.holdpoint.reconcile.watch;
 
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.ports.Concurrently;
-import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.ForgeIssues;
+import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.forge.ForgeIssues;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.ChangeReconciler;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.review.derive.StackUpstreams;

@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.watch;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.Forge;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.PrunedItemStore;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import java.time.Clock;

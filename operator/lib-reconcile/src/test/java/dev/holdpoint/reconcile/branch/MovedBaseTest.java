@@ -6,7 +6,7 @@ import dev.holdpoint.api.BranchStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.SourceStatus;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.testing.Processes;
 import java.nio.file.Path;

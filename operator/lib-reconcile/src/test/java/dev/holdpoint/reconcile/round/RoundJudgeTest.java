@@ -3,8 +3,8 @@ package dev.holdpoint.reconcile.round;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.ports.Refs;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.git.Refs;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

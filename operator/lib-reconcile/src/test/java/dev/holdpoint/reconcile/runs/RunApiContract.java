@@ -2,10 +2,10 @@ package dev.holdpoint.reconcile.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunApi.Delivery;
-import dev.holdpoint.ports.RunApi.Receipt;
-import dev.holdpoint.ports.RunApi.RunPod;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunApi.Delivery;
+import dev.holdpoint.ports.run.RunApi.Receipt;
+import dev.holdpoint.ports.run.RunApi.RunPod;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package dev.holdpoint.reconcile.runs;
 
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunRequest;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunRequest;
+import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.testing.Shop;
 import java.util.ArrayList;
 import java.util.HashMap;

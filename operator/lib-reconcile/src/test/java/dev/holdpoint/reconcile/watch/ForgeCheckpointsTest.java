@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.ports.Forge;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.testing.KubeServer;
 import dev.holdpoint.testing.MovingClock;

@@ -2,9 +2,9 @@ package dev.holdpoint.review.derive;
 
 import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.CloudSpec;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunPaths;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

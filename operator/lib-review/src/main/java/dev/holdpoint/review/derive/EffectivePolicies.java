@@ -27,7 +27,7 @@ import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.core.verdict.input.PlanIdentity;
 import dev.holdpoint.core.verdict.input.RecoveryTerms;
-import dev.holdpoint.ports.RunVariables;
+import dev.holdpoint.ports.run.RunVariables;
 import dev.holdpoint.review.scan.StackPermits;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.plan.ProgramLock;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.VersionRange;
-import dev.holdpoint.ports.BundledEngine;
+import dev.holdpoint.ports.run.BundledEngine;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import dev.holdpoint.review.scan.EngineReleases;
 import dev.holdpoint.review.scan.StackCopies;

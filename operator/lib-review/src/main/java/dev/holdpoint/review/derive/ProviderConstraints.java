@@ -7,7 +7,7 @@ import dev.holdpoint.core.plan.CommittedLock;
 import dev.holdpoint.core.scan.ProviderRequirement;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.VersionRange;
-import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
 import dev.holdpoint.review.derive.ProviderResolver.Unresolvable;
 import dev.holdpoint.review.scan.StaticScan;
 import java.nio.charset.StandardCharsets;

@@ -4,9 +4,9 @@ import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.scan.VersionRange;
-import dev.holdpoint.ports.BundledEngine;
-import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.run.BundledEngine;
+import dev.holdpoint.ports.run.RunPaths;
 import java.util.Optional;
 
 /**

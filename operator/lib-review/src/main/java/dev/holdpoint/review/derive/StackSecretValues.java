@@ -2,10 +2,10 @@ package dev.holdpoint.review.derive;
 
 import dev.holdpoint.api.SecretValue;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.SecretStore;
-import dev.holdpoint.ports.SecretValues;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.SecretStore;
+import dev.holdpoint.ports.run.SecretValues;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package dev.holdpoint.review.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.EngineReport;
-import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.EngineReport;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

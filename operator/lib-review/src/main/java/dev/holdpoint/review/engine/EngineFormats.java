@@ -6,7 +6,7 @@ import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.StateValues;
-import dev.holdpoint.ports.StateHead;
+import dev.holdpoint.ports.state.StateHead;
 import dev.holdpoint.review.derive.Formats;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.holdpoint.review.engine;
 
-import dev.holdpoint.ports.EngineReport;
+import dev.holdpoint.ports.run.EngineReport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.PlanOutline;
-import dev.holdpoint.ports.StateHead;
+import dev.holdpoint.ports.state.StateHead;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,7 +7,7 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.RemoteStateAddress;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.UpstreamStates;
+import dev.holdpoint.ports.state.UpstreamStates;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

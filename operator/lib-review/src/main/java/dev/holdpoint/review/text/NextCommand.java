@@ -5,7 +5,7 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.WaitCause;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

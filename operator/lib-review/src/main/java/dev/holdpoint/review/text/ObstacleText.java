@@ -5,7 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import java.util.Optional;
 
 /** What a person can do about {@code status.obstacle}. The status message has its cause. */

@@ -7,7 +7,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.NameList;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -5,7 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StagingState;
 import dev.holdpoint.api.StagingStatus;
-import dev.holdpoint.ports.ChangeIds;
+import dev.holdpoint.ports.change.ChangeIds;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

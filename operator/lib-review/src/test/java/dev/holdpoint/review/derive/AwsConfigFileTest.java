@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.CloudSpec;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunVariables;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunVariables;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

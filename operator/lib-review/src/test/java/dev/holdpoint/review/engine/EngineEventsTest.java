@@ -2,9 +2,9 @@ package dev.holdpoint.review.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.Engine;
-import dev.holdpoint.ports.EngineReport;
-import dev.holdpoint.ports.RunApi.Diagnostic;
+import dev.holdpoint.ports.run.Engine;
+import dev.holdpoint.ports.run.EngineReport;
+import dev.holdpoint.ports.run.RunApi.Diagnostic;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

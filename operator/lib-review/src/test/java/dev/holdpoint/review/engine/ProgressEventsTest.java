@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.core.apply.ApplyProgress.Action;
 import dev.holdpoint.core.apply.ApplyProgress.Resource;
 import dev.holdpoint.core.apply.ApplyProgress.State;
-import dev.holdpoint.ports.Engine;
+import dev.holdpoint.ports.run.Engine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

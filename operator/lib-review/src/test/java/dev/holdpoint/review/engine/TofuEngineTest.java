@@ -3,7 +3,7 @@ package dev.holdpoint.review.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.ProviderLock;
-import dev.holdpoint.ports.Engine;
+import dev.holdpoint.ports.run.Engine;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.holdpoint.runner.check;
 
 import dev.holdpoint.api.CheckOutcome;
 import dev.holdpoint.api.CheckResult;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.StackCheck;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.StackCheck;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

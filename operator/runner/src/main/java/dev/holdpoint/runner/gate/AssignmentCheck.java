@@ -2,9 +2,9 @@ package dev.holdpoint.runner.gate;
 
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.SecretValues;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.SecretValues;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.CloudEnvironment;

@@ -1,7 +1,7 @@
 package dev.holdpoint.runner.gate;
 
-import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.Sleeper;
+import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RoleDependencies;

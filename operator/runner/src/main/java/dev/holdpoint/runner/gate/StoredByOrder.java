@@ -5,7 +5,7 @@ import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.ports.ChangeOperation;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.reconcile.context.StateView;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.holdpoint.runner.transport;
 
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunClient;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunClient;
 import dev.holdpoint.runner.check.NameServers;
 import java.net.UnknownHostException;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.holdpoint.runner.transport;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.holdpoint.ports.NotYet;
-import dev.holdpoint.ports.PodProof;
-import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.run.PodProof;
+import dev.holdpoint.ports.run.RunApi;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.holdpoint.api.CheckResult;
-import dev.holdpoint.ports.RunPaths;
-import dev.holdpoint.ports.RunVariables;
-import dev.holdpoint.ports.StackCheck;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.run.RunVariables;
+import dev.holdpoint.ports.run.StackCheck;
 import dev.holdpoint.runner.transport.RunApiServer;
 import dev.holdpoint.testing.MemoryRunApi;
 import java.io.IOException;

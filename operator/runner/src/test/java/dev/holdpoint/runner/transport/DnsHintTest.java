@@ -3,8 +3,8 @@ package dev.holdpoint.runner.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.runner.check.NameServers;
 import dev.holdpoint.testing.MemoryRunApi;
 import java.io.IOException;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.NotYet;
-import dev.holdpoint.ports.RunApi;
-import dev.holdpoint.ports.RunEndpoint;
-import dev.holdpoint.ports.RunKind;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.run.RunEndpoint;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.testing.InstantSleeper;
 import dev.holdpoint.testing.MemoryRunApi;
 import java.io.IOException;

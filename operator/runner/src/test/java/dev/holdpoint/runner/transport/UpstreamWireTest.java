@@ -2,9 +2,9 @@ package dev.holdpoint.runner.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunInputs;
-import dev.holdpoint.ports.UpstreamStates;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunInputs;
+import dev.holdpoint.ports.state.UpstreamStates;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,0 +1,30 @@
+package dev.holdpoint.ports.change;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.RestoreSource;
+import dev.holdpoint.api.StateSource;
+
+/** What the apply pod does with an approved change. */
+public sealed interface ChangeOperation {
+    /** Applies the plan. */
+    record Apply() implements ChangeOperation {}
+
+    /** Stores an uploaded state as the stack's first. The plan is only reviewed. */
+    record Import(StateSource state) implements ChangeOperation {}
+
+    /** Stores an earlier version or a candidate as the next state. The plan is only reviewed. */
+    record Restore(StateSource state, RestoreSource from) implements ChangeOperation {}
+
+    static ChangeOperation of(InfrastructureChange change) {
+        StateSource state = change.getSpec().source.state;
+        if (state == null) {
+            return new Apply();
+        }
+        return state.restore == null ? new Import(state) : new Restore(state, state.restore);
+    }
+
+    /** Whether this is an import or a restore. */
+    default boolean storesState() {
+        return !(this instanceof Apply);
+    }
+}

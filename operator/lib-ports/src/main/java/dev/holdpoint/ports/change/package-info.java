@@ -1,0 +1,2 @@
+/** Reads the id, origin, operation, scope and timings of an InfrastructureChange. */
+package dev.holdpoint.ports.change;

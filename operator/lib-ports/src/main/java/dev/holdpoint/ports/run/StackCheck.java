@@ -1,0 +1,76 @@
+package dev.holdpoint.ports.run;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.api.CheckOutcome;
+import dev.holdpoint.api.CheckResult;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackCheckStatus;
+import dev.holdpoint.core.text.Excerpt;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the operator and a check run agree on. A check run is a plan run whose assignment has these variables: it tests the pod's
+ * connections in place of starting the engine, and has no configuration, state or secret.
+ */
+public final class StackCheck {
+    /** The URL of the stack's repository. */
+    public static final String GIT = "HOLDPOINT_CHECK_GIT";
+
+    /** {@code //HOST:PORT} of a listener of the operator, which the NetworkPolicies of runs do not allow. */
+    public static final String BLOCKED = "HOLDPOINT_CHECK_BLOCKED";
+
+    /** A name to look up in DNS. */
+    public static final String NAME = "HOLDPOINT_CHECK_NAME";
+
+    /** The only file of the run's tree: the repository's {@code caBundle}, which may be empty. */
+    public static final String AUTHORITIES_FILE = "authorities.pem";
+
+    public static final int MAX_REPORT = 256 << 10;
+
+    private StackCheck() {}
+
+    public static boolean isAsked(Map<String, String> environment) {
+        return environment.containsKey(GIT);
+    }
+
+    /** The request in a stack's annotation, as far as its status can repeat it. */
+    public static Optional<String> request(InfrastructureStack stack) {
+        return Optional.ofNullable(stack.getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(StackCheckStatus.REQUEST))
+                .map(request -> Excerpt.of(request, StackCheckStatus.MAX_REQUEST));
+    }
+
+    /** The result of the stack's current request; empty until it has one. */
+    public static Optional<StackCheckStatus> answer(InfrastructureStack stack) {
+        return Optional.ofNullable(stack.getStatus())
+                .map(status -> status.check)
+                .filter(check -> request(stack).equals(Optional.of(check.request)));
+    }
+
+    public static CheckResult passed(String message) {
+        return result(CheckOutcome.Passed, message, null);
+    }
+
+    public static CheckResult failed(String message, String remedy) {
+        return result(CheckOutcome.Failed, message, remedy);
+    }
+
+    public static CheckResult result(CheckOutcome outcome, String message, String remedy) {
+        CheckResult result = new CheckResult();
+        result.outcome = outcome;
+        result.message = Excerpt.marked(message, CheckResult.MAX_TEXT);
+        result.remedy = remedy == null ? null : Excerpt.marked(remedy, CheckResult.MAX_TEXT);
+        return result;
+    }
+
+    public static byte[] encode(List<CheckResult> results) throws IOException {
+        return new ObjectMapper().writeValueAsBytes(results);
+    }
+
+    public static List<CheckResult> decode(byte[] report) throws IOException {
+        return List.of(new ObjectMapper().readValue(report, CheckResult[].class));
+    }
+}
