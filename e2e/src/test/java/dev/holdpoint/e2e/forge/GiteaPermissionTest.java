@@ -12,10 +12,9 @@ import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.ledger.VerifyCommand;
-import dev.holdpoint.core.approval.PlanAllowance;
-import dev.holdpoint.ports.RunKind;
+import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.reconcile.BaseBranchShop;
-import dev.holdpoint.reconcile.commits.ChangeMessage;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -100,11 +99,11 @@ final class GiteaPermissionTest extends OnTriggeredStack {
         long number = openWithNewProvider(2);
         String first = shop.status().permission.commit;
         BaseBranchShop people = new BaseBranchShop(shop.world, shop.roles);
-        String name = ChangeMessage.place(shop.roles.change());
+        String name = ChangeIds.of(shop.roles.change()).toString();
         if (byComment) {
             assertThat(reply("carl", number, "/holdpoint allow " + first)).contains("will be planned");
         } else {
-            people.allow("ada", PlanAllowance.ref("holdpoint/" + name + "/", first) + "ada", first);
+            people.allow("ada", "holdpoint/" + name + "/allow/" + first.substring(0, 12) + "/ada", first);
         }
 
         people.push("ben", "shop/other.tf", "locals { other = 1 }\n");

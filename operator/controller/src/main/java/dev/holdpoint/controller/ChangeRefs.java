@@ -1,18 +1,18 @@
 package dev.holdpoint.controller;
 
-import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
 import dev.holdpoint.controller.pullrequest.PullRequestBranch;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.WaitReason;
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.branch.KeptPermissions;
 import dev.holdpoint.reconcile.context.AllowedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.OnBase;
-import dev.holdpoint.review.text.CredentialFormats;
+import dev.holdpoint.review.redaction.CredentialFormats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,8 +46,8 @@ final class ChangeRefs {
                         Stream.of(
                                 context.branchRef(),
                                 context.heldRef(),
-                                KeptPermissions.ref(context),
-                                "refs/heads/" + ExtraPullRequest.branchOf(context.change())),
+                                RefNames.allowed(context.id()),
+                                RefNames.HEADS + RefNames.extraBranch(context.id())),
                         PullRequestBranch.leftOver(context, operator).stream())
                 .filter(ref -> context.refs().at(ref).isPresent())
                 .toList();

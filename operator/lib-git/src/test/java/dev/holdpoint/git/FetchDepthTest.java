@@ -3,9 +3,10 @@ package dev.holdpoint.git;
 import static dev.holdpoint.git.ServedHistory.MAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.git.ServedHistory.Server;
-import dev.holdpoint.ports.Refs;
-import dev.holdpoint.ports.UntrustedRef;
+import dev.holdpoint.ports.git.Refs;
+import dev.holdpoint.ports.git.UntrustedRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class FetchDepthTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void the_fetched_objects_do_not_grow_with_the_history(boolean role) throws IOException {
-        RefScope scope = role ? ROLE : RefScope.of("main", "payments", "chg");
+        RefScope scope = role ? ROLE : RefScope.of("main", new ChangeId("payments", "chg"));
 
         assertThat(fetchedForAChange(scope, 400))
                 .isEqualTo(fetchedForAChange(scope, 20))

@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.change.ChangeIds;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -95,6 +96,6 @@ public final class StepFailures {
     }
 
     static String nameOf(InfrastructureChange change) {
-        return change.getMetadata().getNamespace() + "/" + change.getMetadata().getName();
+        return ChangeIds.of(change).toString();
     }
 }

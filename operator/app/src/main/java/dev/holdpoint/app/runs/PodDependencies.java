@@ -4,22 +4,23 @@ import dev.holdpoint.app.credentials.GitLogins;
 import dev.holdpoint.app.credentials.ReaderLogin;
 import dev.holdpoint.app.process.PodHttpClients;
 import dev.holdpoint.app.roles.Adapters;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.RefScope;
 import dev.holdpoint.kubernetes.storage.KubeRunLogs;
 import dev.holdpoint.kubernetes.storage.PlanShare;
-import dev.holdpoint.ports.Cipher;
-import dev.holdpoint.ports.GitLogin;
-import dev.holdpoint.ports.Installation;
-import dev.holdpoint.ports.RunApi.Assignment;
-import dev.holdpoint.ports.RunClient;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.RunLabels;
-import dev.holdpoint.ports.RunLogs;
-import dev.holdpoint.ports.RunPaths;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.git.GitLogin;
+import dev.holdpoint.ports.run.Installation;
+import dev.holdpoint.ports.run.RunApi.Assignment;
+import dev.holdpoint.ports.run.RunClient;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
+import dev.holdpoint.ports.run.RunLogs;
+import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.ports.state.Cipher;
 import dev.holdpoint.providercache.PackageRunClient;
 import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.runner.ToolsCheck;
@@ -112,7 +113,7 @@ public final class PodDependencies implements RunDependencies {
                 reader,
                 paths.gitObjects(),
                 Duration.ZERO,
-                spec -> RefScope.of(spec.getSpec().baseBranch, namespace, change),
+                spec -> RefScope.of(spec.getSpec().baseBranch, new ChangeId(namespace, change)),
                 GitRemote.Limits.USUAL);
     }
 

@@ -2,8 +2,8 @@ package dev.holdpoint.app.roles;
 
 import dev.holdpoint.app.credentials.SecretDecryption;
 import dev.holdpoint.controller.notifications.Notifier;
-import dev.holdpoint.forge.HttpNotificationSender;
-import dev.holdpoint.ports.Forges;
+import dev.holdpoint.forge.http.HttpNotificationSender;
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.RoleDependencies;

@@ -3,12 +3,13 @@ package dev.holdpoint.runner.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
 import dev.holdpoint.git.ledger.GitLedgerReader;
-import dev.holdpoint.ports.LedgerReader;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.LedgerReader;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -63,7 +64,9 @@ class LedgerGrowthTest {
             shop.name(ShopAtWork.POD);
             Path objects = folder.resolve("pod");
             try (JGitRepository source = new JGitRepository(
-                    objects, GitShop.originOf(world.clone), RefScope.of("main", "agents", "more-memory"))) {
+                    objects,
+                    GitShop.originOf(world.clone),
+                    RefScope.of("main", new ChangeId("agents", "more-memory")))) {
                 AtomicInteger signatures = new AtomicInteger();
                 Repository repository = counting(source, signatures);
                 LedgerReader ledger = new GitLedgerReader(

@@ -3,14 +3,15 @@ package dev.holdpoint.attestor.housekeeping;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
-import dev.holdpoint.ports.Refs;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.git.Refs;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RepositoryTasks;
@@ -102,7 +103,7 @@ public final class LateMerges {
             return Optional.of("its ChangeRepository is gone");
         }
         Repository repository = ports.repositories().apply(spec.get());
-        String baseRef = "refs/heads/" + spec.get().getSpec().baseBranch;
+        String baseRef = RefNames.HEADS + spec.get().getSpec().baseBranch;
         Refs refs = repository.lastFetched();
         Optional<String> base = refs.at(baseRef);
         History history = ports.ledgers().apply(spec.get()).read(refs, LedgerHeads.of(state));

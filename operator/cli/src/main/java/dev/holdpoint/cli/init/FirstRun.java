@@ -10,7 +10,7 @@ import dev.holdpoint.cli.folder.Home;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.core.change.RepoPath;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.edit.SettingsYaml;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.holdpoint.cli.init;
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.SettingsReader;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.ports.Stalled;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SettingsBuffer;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;

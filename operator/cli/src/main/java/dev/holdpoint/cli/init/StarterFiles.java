@@ -9,7 +9,7 @@ import dev.holdpoint.api.RosterProfile;
 import dev.holdpoint.api.RosterSpec;
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.intake.AgentNames;
-import dev.holdpoint.forge.ForgeDirectory;
+import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.settings.edit.SettingsYaml;
 import java.time.Instant;
 import java.util.List;

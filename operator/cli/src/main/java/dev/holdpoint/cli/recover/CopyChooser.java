@@ -3,13 +3,13 @@ package dev.holdpoint.cli.recover;
 import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.SshPublicKey;
-import dev.holdpoint.ports.Cipher;
 import dev.holdpoint.ports.copies.CopyArchive;
 import dev.holdpoint.ports.copies.CopyManifest;
 import dev.holdpoint.ports.copies.CopyStore;
 import dev.holdpoint.ports.copies.DamagedCopy;
 import dev.holdpoint.ports.copies.PackedState;
 import dev.holdpoint.ports.copies.StateIdentity;
+import dev.holdpoint.ports.state.Cipher;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -84,7 +84,7 @@ final class CopyChooser {
     }
 
     private static String unfinished(long order, ApprovalStatement.Subject change) {
-        return "order " + order + " (" + change.namespace() + "/" + change.name() + ", commit " + change.changeCommit()
+        return "order " + order + " (" + change.id() + ", commit " + change.changeCommit()
                 + ") was started and has no end in the ledger, so the state may lack resources that it created, and"
                 + " the base branch may lack its edits";
     }

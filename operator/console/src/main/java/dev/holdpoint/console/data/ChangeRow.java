@@ -5,10 +5,11 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.TierName;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.review.redaction.Redactor;
 import dev.holdpoint.review.text.ChangeProgress;
-import dev.holdpoint.review.text.Redactor;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -97,6 +98,6 @@ public record ChangeRow(
 
     /** As {@code NAMESPACE/NAME}. */
     public String id() {
-        return namespace + "/" + name;
+        return new ChangeId(namespace, name).toString();
     }
 }

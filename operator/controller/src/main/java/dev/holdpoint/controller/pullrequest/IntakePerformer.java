@@ -1,14 +1,15 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.pullrequest.IntakeFlow;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.IntakeStep;
 import dev.holdpoint.core.flow.pullrequest.Replies;
 import dev.holdpoint.core.flow.pullrequest.Reply;
-import dev.holdpoint.ports.Forge;
-import dev.holdpoint.ports.Forge.CommitStatus;
-import dev.holdpoint.ports.RefMove;
+import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.forge.Forge.CommitStatus;
+import dev.holdpoint.ports.git.RefMove;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.text.PullRequestNotices;
@@ -85,7 +86,7 @@ record IntakePerformer(PullRequestDependencies parts, IntakeObserver seen) {
             case DELETE_BRANCH ->
                 context.repository()
                         .push(List.of(new RefMove(
-                                "refs/heads/" + pull.head(), Optional.of(pull.headCommit()), Optional.empty())));
+                                RefNames.HEADS + pull.head(), Optional.of(pull.headCommit()), Optional.empty())));
             case MERGE -> {
                 return seen.settings.get().merge();
             }

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.controller.pullrequest.ExtraPullRequest;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.Repository;
-import dev.holdpoint.ports.SecretStore;
-import dev.holdpoint.ports.StateStore;
+import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.Repository;
+import dev.holdpoint.ports.run.SecretStore;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Ports;
@@ -98,7 +99,7 @@ class StaleRefCollectorTest {
 
     @Test
     void the_branch_of_an_extra_pull_request_is_deleted_too() {
-        world.git.atServer("update-ref", "refs/heads/" + ExtraPullRequest.branchOf(change), BRANCH);
+        world.git.atServer("update-ref", "refs/heads/" + RefNames.extraBranch(ChangeIds.of(change)), BRANCH);
 
         assertThat(looks()).isEmpty();
     }

@@ -2,6 +2,7 @@ package dev.holdpoint.git.ledger;
 
 import dev.holdpoint.core.approval.SshPublicKey;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Checkpoint;
@@ -11,14 +12,14 @@ import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SignedEntry;
-import dev.holdpoint.ports.CommitDraft;
-import dev.holdpoint.ports.CommitStyle;
-import dev.holdpoint.ports.Ledger;
-import dev.holdpoint.ports.PushResult;
-import dev.holdpoint.ports.RefMove;
-import dev.holdpoint.ports.Refs;
-import dev.holdpoint.ports.Repository;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.git.CommitDraft;
+import dev.holdpoint.ports.git.CommitStyle;
+import dev.holdpoint.ports.git.Ledger;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
+import dev.holdpoint.ports.git.Refs;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.settings.audit.LedgerProof;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -133,7 +134,7 @@ public final class GitLedger implements Ledger {
     }
 
     private Optional<History> push(LedgerBranch.State before, LedgerBranch.State next) {
-        RefMove move = new RefMove(LedgerFolder.BRANCH, before.commit(), next.commit());
+        RefMove move = new RefMove(RefNames.LEDGER, before.commit(), next.commit());
         return switch (repository.push(List.of(move))) {
             case PushResult.LeaseLost lost -> Optional.empty();
             case PushResult.Denied(var ref, var why) ->

@@ -7,8 +7,8 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.verdict.input.BaseDifference;
 import dev.holdpoint.core.verdict.input.OrderEffects;
-import dev.holdpoint.ports.ChangeOperation;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
@@ -100,7 +100,7 @@ public final class BaseDifferences {
         ApprovalStatement.Subject subject = approved.template().subject();
         return new BaseDifference.Lost(
                 UnappliedCommits.abbreviate(subject.changeCommit()),
-                Optional.of(subject.namespace() + "/" + subject.name()),
+                Optional.of(subject.id().toString()),
                 approved.effects().orElse(OrderEffects.NONE));
     }
 

@@ -3,8 +3,8 @@ package dev.holdpoint.reconcile.commits;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.approval.SshSigner;
-import dev.holdpoint.ports.CommitDraft;
-import dev.holdpoint.ports.CommitStyle;
+import dev.holdpoint.ports.git.CommitDraft;
+import dev.holdpoint.ports.git.CommitStyle;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.PreviewOrigin;
 import java.time.Instant;
@@ -35,7 +35,7 @@ public final class PreviewCommit {
         PullRequestSource pull = change.source.pullRequest;
         PreviewOrigin origin = new PreviewOrigin(
                 change.stacks.getFirst(), pull == null ? changeCommit : pull.commit, subject.target());
-        String message = "Review of " + subject.namespace() + "/" + subject.name() + ", round "
+        String message = "Review of " + subject.id() + ", round "
                 + preview.template().round() + "\n\nHoldpoint-Change-UID: " + subject.uid()
                 + "\nHoldpoint-Plan-SHA256: "
                 + preview.template().pins().plan().hex() + "\n" + origin.trailers();

@@ -1,11 +1,12 @@
 package dev.holdpoint.reconcile.context;
 
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.Proven;
-import dev.holdpoint.ports.Refs;
-import dev.holdpoint.ports.Repository;
+import dev.holdpoint.ports.git.Refs;
+import dev.holdpoint.ports.git.Repository;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * The commit last applied to a stack, as the ledger records it. A state import counts as an apply; a restore and a failed or partial apply do not.
  *
- * @param archive the head of {@link Repository#APPLIED}, which keeps the change commit after a squash or a rebase
+ * @param archive the head of {@link RefNames#APPLIED}, which keeps the change commit after a squash or a rebase
  */
 public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, Optional<String> archive) {
 
@@ -49,7 +50,7 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, O
                                 new AppliedCommit(
                                         it.appliedCommit().orElse("0".repeat(40)),
                                         it.mergeCommit(),
-                                        refs.at(Repository.APPLIED))));
+                                        refs.at(RefNames.APPLIED))));
             } else if (entry.fact() instanceof ChangeEnded ended
                     && history.isFullApply(ended)
                     && ended.restoredFrom().isEmpty()) {
@@ -60,7 +61,7 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, O
                                 new AppliedCommit(
                                         approved.template().subject().changeCommit(),
                                         ended.mergeCommit(),
-                                        refs.at(Repository.APPLIED))));
+                                        refs.at(RefNames.APPLIED))));
             }
         }
         return last;
@@ -68,7 +69,7 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, O
 
     /** Whether every role can read an applied commit. Any other commit may be in one role's cache only. */
     public static boolean isKept(ChangeContext context, String changeCommit) {
-        return Stream.of(context.baseRef(), Repository.APPLIED)
+        return Stream.of(context.baseRef(), RefNames.APPLIED)
                 .flatMap(ref -> context.refs().at(ref).stream())
                 .anyMatch(head -> context.repository().contains(head, changeCommit));
     }

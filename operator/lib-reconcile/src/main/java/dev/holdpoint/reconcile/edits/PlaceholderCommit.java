@@ -1,7 +1,7 @@
 package dev.holdpoint.reconcile.edits;
 
 import dev.holdpoint.core.approval.SshSigner;
-import dev.holdpoint.ports.CommitDraft;
+import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
@@ -32,7 +32,7 @@ public final class PlaceholderCommit {
                         PreviewCommit.OPERATOR,
                         Instant.parse(context.change().getMetadata().getCreationTimestamp()),
                         "Wait for edits that may be planned\n\nSee Holdpoint's comment. [skip ci]\n\n"
-                                + ChangeMessage.CHANGE + ": " + ChangeMessage.place(context.change()) + "\n"
+                                + ChangeMessage.CHANGE + ": " + context.id() + "\n"
                                 + TRAILER + ": " + context.uid() + "\n"
                                 + ChangeMessage.BRANCH + ": " + branch + "\n",
                         Optional.of(operator)));

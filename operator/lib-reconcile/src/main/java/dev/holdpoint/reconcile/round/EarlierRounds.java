@@ -8,14 +8,15 @@ import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.RoundBasis;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.KeepRules;
 import dev.holdpoint.core.ledger.KeptRound;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.ports.ChangeOperation;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -196,7 +197,7 @@ public final class EarlierRounds {
     private static List<Dissent> dissent(ChangeContext context, VoteContext earlier, VoteContext current) {
         List<Dissent> found = new ArrayList<>();
         for (int round = round(earlier); round < round(current); round++) {
-            RoundJudge.demandAllRead(context.refs(), LateRejections.prefix(context, round));
+            RoundJudge.demandAllRead(context.refs(), RefNames.voteTags(context.id(), round));
             found.addAll(LateRejections.unrecorded(context, round).values());
         }
         return found;

@@ -6,8 +6,8 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.ApplyRun.Gone.Claim;
 import dev.holdpoint.core.flow.FlowPhase;
-import dev.holdpoint.ports.RunKind;
-import dev.holdpoint.ports.Runs;
+import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
@@ -191,8 +191,7 @@ public final class ApplyRuns {
 
     /** The stack's lock, if it is held for this change. */
     private static Optional<LockStatus> lock(ChangeContext context) {
-        String name = context.change().getMetadata().getNamespace() + "/"
-                + context.change().getMetadata().getName();
+        String name = context.id().toString();
         return new StateView(context.state()).lock().filter(l -> name.equals(l.change));
     }
 

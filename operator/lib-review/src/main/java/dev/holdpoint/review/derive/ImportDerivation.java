@@ -4,6 +4,7 @@ import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.verdict.Finding;
@@ -12,9 +13,10 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
-import dev.holdpoint.ports.ChangeOperation;
-import dev.holdpoint.ports.PlanBundle;
-import dev.holdpoint.ports.StateHead;
+import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.ports.run.PlanBundle;
+import dev.holdpoint.ports.state.StateHead;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.review.text.ImportReview;
 import dev.holdpoint.review.text.PendingChanges;
@@ -143,7 +145,7 @@ public final class ImportDerivation {
                         scrub.apply(change.getSpec().title),
                         scrub.apply(change.getSpec().reasoning),
                         sources.requester(),
-                        RoundDerivation.branch(change))
+                        RefNames.branch(ChangeIds.of(change)))
                 .planned(sources.planFile());
     }
 }

@@ -8,6 +8,7 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.apply.Calendar;
 import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.digest.Sha256;
@@ -25,9 +26,10 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.dataloss.CloudIndex;
 import dev.holdpoint.core.verdict.input.ChangeBackground;
-import dev.holdpoint.ports.ChangeOrigin;
-import dev.holdpoint.ports.PlanBundle;
-import dev.holdpoint.ports.PlanScopes;
+import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
+import dev.holdpoint.ports.change.PlanScopes;
+import dev.holdpoint.ports.run.PlanBundle;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.review.scan.TerragruntStacks;
 import dev.holdpoint.review.text.LiftsFile;
@@ -120,18 +122,6 @@ public final class RoundDerivation {
                 .truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Where the preview lies in the repository. */
-    public static String folder(InfrastructureChange change) {
-        return ".holdpoint/changes/" + change.getMetadata().getNamespace() + "/"
-                + change.getMetadata().getName() + "/";
-    }
-
-    /** The branch of a change, as a short name. */
-    public static String branch(InfrastructureChange change) {
-        return "holdpoint/" + change.getMetadata().getNamespace() + "/"
-                + change.getMetadata().getName();
-    }
-
     /** See {@link Derivation#catalog}. */
     public Catalog catalog(List<PolicySpec> policies) {
         return derivation.catalog(policies);
@@ -176,7 +166,7 @@ public final class RoundDerivation {
     public Preview derive(RoundSources sources) {
         Derived derived = ImportDerivation.of(sources, derivation.derive(evidence(sources)), derivation);
         ApprovalStatement template = template(sources, derived);
-        String folder = folder(sources.change());
+        String folder = ChangeIds.of(sources.change()).folder();
         SortedMap<String, byte[]> files = new TreeMap<>();
         files.put(folder + "REVIEW.md", derived.review());
         files.put(folder + "plan.json", derived.planJson());
@@ -231,7 +221,7 @@ public final class RoundDerivation {
                         ReplaceAddresses.of(change.getSpec().replace),
                         sources.base(),
                         sources.changeCommit(),
-                        branch(change),
+                        RefNames.branch(ChangeIds.of(change)),
                         change.getSpec().stillDraft()),
                 sources.settings(),
                 lifts(sources),
@@ -273,8 +263,7 @@ public final class RoundDerivation {
                 .map(Address::configured)
                 .collect(Collectors.toSet());
         return new ChangeBackground(
-                Optional.of(change.getMetadata().getNamespace() + "/"
-                        + change.getMetadata().getName()),
+                Optional.of(ChangeIds.of(change).toString()),
                 ChangeOrigin.of(change).requested(),
                 PlanScopes.of(change.getSpec()),
                 !(ChangeOrigin.of(change) instanceof ChangeOrigin.Base),
@@ -319,7 +308,7 @@ public final class RoundDerivation {
                         change.getMetadata().getName(),
                         change.getMetadata().getUid(),
                         settings.repository().getSpec().url,
-                        "refs/heads/" + settings.repository().getSpec().baseBranch,
+                        RefNames.HEADS + settings.repository().getSpec().baseBranch,
                         sources.changeCommit()),
                 plan.round,
                 tier,

@@ -28,7 +28,7 @@ record ProviderAudit(Roster roster, Instant time) {
                 approved.place().stack(),
                 permission.origin(),
                 permission.earlierCommit().orElse(change.changeCommit()),
-                "refs/tags/holdpoint/" + change.namespace() + "/" + change.name() + "/",
+                change.id(),
                 Quorum.nobody());
         return switch (permission.proof()) {
             case ProviderPermission.ByTag(var tag) ->

@@ -12,13 +12,13 @@ import dev.holdpoint.api.StopStatus;
 import dev.holdpoint.core.apply.ApplyOrder;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.apply.ApplyProgress;
-import dev.holdpoint.ports.ChangeOperation;
-import dev.holdpoint.ports.PlanScopes;
-import dev.holdpoint.ports.RunApi;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.StateHead;
-import dev.holdpoint.ports.StateStore;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.ports.change.PlanScopes;
+import dev.holdpoint.ports.run.RunApi;
+import dev.holdpoint.ports.state.StateHead;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.Scrubbed;
@@ -124,7 +124,7 @@ final class OrderGate implements ApplyGate {
                 .claim(
                         before.context().state(),
                         new StateStore.Claim(
-                                subject.podUid(), order.number(), subject.namespace() + "/" + subject.name()));
+                                subject.podUid(), order.number(), subject.id().toString()));
         if (claimed.isEmpty()) {
             return Optional.of(
                     "order " + order.number() + " cannot be claimed: the lock is held, an earlier order is not"
@@ -219,7 +219,7 @@ final class OrderGate implements ApplyGate {
         return new StateView(state)
                 .lock()
                 .filter(lock -> subject.podUid().equals(lock.holder))
-                .filter(lock -> (subject.namespace() + "/" + subject.name()).equals(lock.change))
+                .filter(lock -> subject.id().toString().equals(lock.change))
                 .isPresent();
     }
 
