@@ -127,7 +127,7 @@ final class PendingRuns implements Runs {
     }
 
     @Override
-    public void discardEndedApply(String changeUid) {
+    public void discardApply(String changeUid, Predicate<Observation> still) {
         jobs.keySet().removeIf(key -> key.changeUid().equals(changeUid) && key.kind() == RunKind.APPLY);
         pods.keySet().retainAll(jobs.keySet());
         waiting.removeIf(run -> !jobs.containsKey(key(run)));

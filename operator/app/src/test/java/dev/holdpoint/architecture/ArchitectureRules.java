@@ -159,15 +159,13 @@ final class ArchitectureRules {
         rules.put(
                 "the CLI has one terminal",
                 inCliOnly(
-                        "UserTerminal|UserSession|AdoptText",
+                        "UserTerminal|UserSession",
                         "java.io.Print(Writer|Stream).(print.*|format|write)|java.io.Console.*|.*UserSession.(input|keyboard)"));
         rules.put("the CLI has one poller", inCliOnly("Poller", "java.*\\.(sleep|nanoTime|parkNanos)"));
         rules.put(
                 "the CLI has one runner of programs",
                 inCliOnly("ProgramCall", "java.lang.(ProcessBuilder.*|Runtime.exec)"));
-        rules.put(
-                "the CLI shares its plain mappers",
-                inCliOnly("Mappers|Outputs|InitialisedFolder|LocalState", "com.fasterxml.*Mapper.<init>"));
+        rules.put("the CLI shares its plain mappers", inCliOnly("Mappers|Outputs", "com.fasterxml.*Mapper.<init>"));
         rules.put("CEL has one home", home("dev.cel..", "review.cel.."));
         rules.put("Tink has one home", home("com.google.crypto.tink..", "encryption"));
         rules.put("the AWS SDK has one home", home("software.amazon.awssdk..", "encryption.kms..", "aws.."));

@@ -125,7 +125,7 @@ final class ControllerPerformer {
             }
             case Step.StartApply apply -> missingInput(RunKind.APPLY, seen).orElseGet(() -> startApply(seen));
             case Step.RequeueApply requeue -> {
-                runs.discardEndedApply(context(seen).uid());
+                runs.discardQueuedApply(context(seen).uid());
                 yield Outcome.DONE;
             }
             case Step.Merge merge -> merge(context(seen));

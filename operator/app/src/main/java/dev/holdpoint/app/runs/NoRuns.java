@@ -59,7 +59,7 @@ public final class NoRuns implements Runs {
     }
 
     @Override
-    public void discardEndedApply(String changeUid) {
+    public void discardApply(String changeUid, Predicate<Observation> still) {
         throw never();
     }
 

@@ -6,13 +6,13 @@ import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.cli.adopt.AdoptReport.Readiness;
 import dev.holdpoint.cli.adopt.AdoptReport.Skipped;
 import dev.holdpoint.review.text.Sentences;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,7 +40,7 @@ public final class AdoptText {
         this.report = report;
     }
 
-    public static void print(AdoptReport report, Path folder, PrintWriter out) {
+    public static void print(AdoptReport report, Path folder, Consumer<String> out) {
         AdoptText text = new AdoptText(report);
         if (report.stacks().isEmpty()) {
             text.lines.add("Found no root module and no Terragrunt unit.");
@@ -64,7 +64,7 @@ public final class AdoptText {
     }
 
     /** Prints the table of stacks and the remarks, for a caller that has its own next steps. */
-    public static void printStacks(AdoptReport report, PrintWriter out) {
+    public static void printStacks(AdoptReport report, Consumer<String> out) {
         AdoptText text = new AdoptText(report);
         if (!report.stacks().isEmpty()) {
             text.table();
@@ -76,18 +76,17 @@ public final class AdoptText {
     }
 
     /** Prints the parts of the report that its JSON form lacks. */
-    public static void printRemarks(AdoptReport report, PrintWriter out) {
+    public static void printRemarks(AdoptReport report, Consumer<String> out) {
         AdoptText text = new AdoptText(report);
         text.skipped();
         text.notes();
         text.printTo(out);
     }
 
-    private void printTo(PrintWriter out) {
+    private void printTo(Consumer<String> out) {
         lines.stream()
                 .dropWhile(String::isEmpty)
-                .forEach(line -> out.println(Sentences.visible(line).stripTrailing()));
-        out.flush();
+                .forEach(line -> out.accept(Sentences.visible(line).stripTrailing()));
     }
 
     private void table() {

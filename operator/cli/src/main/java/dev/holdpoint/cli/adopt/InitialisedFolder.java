@@ -2,7 +2,7 @@ package dev.holdpoint.cli.adopt;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
@@ -17,7 +17,6 @@ import java.util.TreeMap;
 /** Takes the selected workspace and the backend's address from the {@code .terraform} folder that {@code terraform init} left. */
 record InitialisedFolder(RepositoryIndex index, StackDraft draft) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String WORKSPACE = ".terraform/environment";
     private static final String BACKEND = ".terraform/terraform.tfstate";
 
@@ -47,7 +46,7 @@ record InitialisedFolder(RepositoryIndex index, StackDraft draft) {
     private void backend(Block written, String text) {
         Map<String, String> settings = new TreeMap<>();
         try {
-            JsonNode backend = JSON.readTree(text).path("backend");
+            JsonNode backend = Mappers.JSON.readTree(text).path("backend");
             if (backend.path("type").asText().equals(written.label(0))) {
                 backend.path("config")
                         .propertyStream()

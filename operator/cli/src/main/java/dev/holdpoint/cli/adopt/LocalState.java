@@ -3,8 +3,8 @@ package dev.holdpoint.cli.adopt;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.EngineName;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.review.scan.ToolVersions;
@@ -20,7 +20,6 @@ import java.util.stream.Stream;
  * @param version of that engine; empty if the file does not state a release
  */
 record LocalState(Path file, Optional<EngineName> engine, Optional<String> version) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The state that a deployment has in the working copy, where the engine would look for it. */
     static Optional<LocalState> of(Deployment deployment, Body root, UntrackedFiles copy) {
@@ -47,7 +46,7 @@ record LocalState(Path file, Optional<EngineName> engine, Optional<String> versi
     /** Empty if the file has no resources. A file that cannot be read may have some; its import says what is wrong. */
     static Optional<LocalState> read(Path file) {
         Optional<String> version = Optional.empty();
-        try (JsonParser in = JSON.createParser(file.toFile())) {
+        try (JsonParser in = Mappers.JSON.createParser(file.toFile())) {
             if (in.nextToken() == null) {
                 return Optional.empty();
             }
@@ -73,7 +72,7 @@ record LocalState(Path file, Optional<EngineName> engine, Optional<String> versi
         Optional<EngineName> engine = Optional.empty();
         for (; resources.currentToken() == JsonToken.START_OBJECT; resources.nextToken()) {
             String provider =
-                    JSON.<JsonNode>readTree(resources).path("provider").asText();
+                    Mappers.JSON.<JsonNode>readTree(resources).path("provider").asText();
             if (provider.contains("\"registry.opentofu.org/")) {
                 return Optional.of(EngineName.OpenTofu);
             }

@@ -97,9 +97,9 @@ public final class AdoptCommand extends CliCommand {
         AdoptReport report = adopt();
         if (results.areJson()) {
             terminal.json(report);
-            AdoptText.printRemarks(report, terminal.err());
+            AdoptText.printRemarks(report, terminal::note);
         } else {
-            AdoptText.print(report, out, terminal.out());
+            AdoptText.print(report, out, terminal::say);
         }
         return Exit.DONE;
     }

@@ -248,7 +248,7 @@ record NewStacks(
 
     void print(InitContext context) {
         context.say("");
-        AdoptText.printStacks(report, context.terminal().out());
+        AdoptText.printStacks(report, context.terminal()::say);
         if (stacks.size() < report.stacks().size()) {
             context.say("  Unsupported stacks get no file. Correct the repository, then run init again.");
         }

@@ -183,6 +183,7 @@ final class ChangeNotifications {
                 ChangeProgress.of(status)
                         .cause()
                         .url()
+                        .filter(any -> status.phase == Phase.Applied)
                         .or(() -> Optional.ofNullable(status.pullRequest).map(pull -> pull.url)),
                 forApprovers
                         ? ApproverCommand.of(change)

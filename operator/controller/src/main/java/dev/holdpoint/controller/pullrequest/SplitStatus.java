@@ -17,6 +17,7 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.PermissionText;
 import dev.holdpoint.review.text.UncoveredStacks;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -130,6 +131,7 @@ record SplitStatus(List<MemberStatus> reported, List<InfrastructureChange> chang
         }
         return MOST_URGENT.stream()
                 .flatMap(actor -> current.stream()
+                        .sorted(Comparator.comparing(it -> it.getStatus().phase != Phase.Rejected))
                         .filter(it -> it.getStatus().phase != Phase.Drafted
                                 && ChangeProgress.of(it).waitsFor(actor)
                                 && ChangeProgress.of(it).isBlocked())

@@ -263,10 +263,9 @@ public final class KubeRuns implements Runs {
     }
 
     @Override
-    public void discardEndedApply(String changeUid) {
+    public void discardApply(String changeUid, Predicate<Observation> still) {
         for (Job job : jobs(Namespaces.RUNS_APPLY, Map.of(RunLabels.CHANGE_UID, changeUid))) {
-            Observation observation = observation(job, RunKind.APPLY, List.of());
-            if (observation.ended().isPresent() || observation.unstarted().isPresent()) {
+            if (still.test(observation(job, RunKind.APPLY, List.of()))) {
                 remove(job);
             }
         }

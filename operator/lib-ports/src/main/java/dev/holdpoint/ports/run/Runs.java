@@ -48,7 +48,19 @@ public interface Runs {
     void discardSpent(Predicate<String> spent);
 
     /** Removes a change's apply runs that have ended or have not started. A run whose pod works stays. */
-    void discardEndedApply(String changeUid);
+    default void discardEndedApply(String changeUid) {
+        discardApply(
+                changeUid, run -> run.ended().isPresent() || run.unstarted().isPresent());
+    }
+
+    /** Removes an apply run only while its pod waits for room. The ledger may name a pod as soon as it has a node. */
+    default void discardQueuedApply(String changeUid) {
+        discardApply(
+                changeUid, run -> run.unplaced().filter(Unstarted::lacksRoom).isPresent());
+    }
+
+    /** Reads a change's apply runs again, and removes those that meet the condition. */
+    void discardApply(String changeUid, Predicate<Observation> still);
 
     /** Removes a finished apply run's pod so that its token dies; returns true when the pod object is gone. */
     boolean removeFinishedPod(String changeUid, int round);

@@ -110,10 +110,9 @@ public final class ScriptedRuns implements Runs {
     }
 
     @Override
-    public void discardEndedApply(String changeUid) {
+    public void discardApply(String changeUid, Predicate<Observation> still) {
         discarded.add("apply " + changeUid);
-        if (apply().filter(run -> run.ended().isPresent() || run.unstarted().isPresent())
-                .isPresent()) {
+        if (apply().filter(still).isPresent()) {
             sights.remove(RunKind.APPLY);
         }
     }
