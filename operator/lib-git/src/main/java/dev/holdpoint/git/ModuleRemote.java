@@ -97,7 +97,7 @@ public final class ModuleRemote implements AutoCloseable {
                 ? List.of(Constants.HEAD)
                 : List.of(
                         Constants.R_TAGS + ref.replaceFirst("^(refs/)?tags/", ""),
-                        Constants.R_HEADS + ref.replaceFirst("^refs/heads/", ""));
+                        Constants.R_HEADS + ref.replaceFirst("^" + Constants.R_HEADS, ""));
         Optional<Ref> found = talk(
                 names,
                 0,

@@ -37,7 +37,7 @@ public final class KeptPermissions {
         return Stream.concat(Stream.of(current), earlier).toList();
     }
 
-    /** The move that puts that commit on {@link #ref}, while the change's own ref still has it. */
+    /** The move that puts that commit on {@link RefNames#allowed}, while the change's own ref still has it. */
     public static Optional<RefMove> keepCommented(ChangeContext context) {
         return Optional.ofNullable(context.change().getStatus())
                 .map(status -> status.pullRequest)
