@@ -155,7 +155,7 @@ final class CiFilesTest {
                         .problem())
                 .endsWith("for 1 project");
         assertThat(only(WORKFLOW, "on: [push\n  run: tofu plan").problem())
-                .contains("was not read", "ci.yml:2", "but runs tofu plan");
+                .contains("was not read", "ci.yml:1", "but runs tofu plan");
     }
 
     @Test
