@@ -3,7 +3,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.engine.PlanJson;
 import dev.holdpoint.review.derive.EffectivePolicies;
-import dev.holdpoint.review.text.Redactor;
+import dev.holdpoint.review.redaction.Redactor;
 import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.catalog.Catalog;

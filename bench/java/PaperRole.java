@@ -76,7 +76,7 @@ final class PaperRole {
                 "--bound-object-uid=" + pod[1]);
         return new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(Config.empty())
-                        .withMasterUrl(cluster.apiServerForPods().toString())
+                        .withMasterUrl(cluster.apiServer().toString())
                         .withCaCertFile(cluster.authority().certificateFile().toString())
                         .withOauthToken(token)
                         .build())
