@@ -537,6 +537,10 @@ spec:
               observedGeneration:
                 description: The generation that this status describes.
                 type: integer
+              reason:
+                description: "Why these settings are not ready: NoStateYet, StateLost, LedgerStopped, Unreadable, NotSigned, Blocked or Invalid."
+                maxLength: 64
+                type: string
               undelivered:
                 description: "On a ChangeRepository only: the settings in settingsPath that are merged and not in force. Written by the attestor."
                 items:

@@ -1560,6 +1560,34 @@ spec:
                 maxItems: 64
                 type: array
                 x-kubernetes-list-type: atomic
+              waiting:
+                description: "The reason for the message, for programs. Absent once nobody has to act."
+                properties:
+                  blockedBy:
+                    description: "The change that goes first, as namespace/name."
+                    maxLength: 320
+                    type: string
+                  command:
+                    description: "The command that ends the wait, unless it follows from the rest of the status."
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: "The kind of wait, such as Approvals, Line or Pause. Later releases may add reasons."
+                    maxLength: 64
+                    type: string
+                  unmet:
+                    description: The branch rules that are not met.
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  url:
+                    description: "The pull request of that change, or the extra pull request that must be merged."
+                    maxLength: 1024
+                    type: string
+                type: object
             type: object
             description: The observed state of this InfrastructureChange. Written by Holdpoint.
         type: object
