@@ -5,6 +5,7 @@ path and status, and the body if it writes a comment. The log is created once th
 """
 import argparse
 import contextlib
+import gzip
 import http.client
 import http.server
 import select
@@ -16,11 +17,18 @@ HOP_HEADERS = {"connection", "content-length", "expect", "host", "keep-alive", "
 HANDSHAKE_ROUND_TRIPS = 2
 
 
-def kind(method, path, status):
+def plain(data):
+    return gzip.decompress(data) if data.startswith(b"\x1f\x8b") else data
+
+
+def kind(method, path, status, body, answer):
     """Counts a Git conversation once, although it takes several requests and may begin with a 401."""
     if path.startswith("/api/"):
         return "read" if method in ("GET", "HEAD") else "write"
-    if status == 200 and path.endswith("/info/refs?service=git-upload-pack"):
+    # Protocol 2 lists refs in a request of its own, and a client may skip the one before it.
+    if status == 200 and path.endswith("/info/refs?service=git-upload-pack") and b"version 2" not in plain(answer)[:64]:
+        return "fetch"
+    if status == 200 and path.endswith("/git-upload-pack") and b"command=ls-refs" in plain(body):
         return "fetch"
     if status == 200 and path.endswith("/info/refs?service=git-receive-pack"):
         return "push"
@@ -65,7 +73,7 @@ class Relay(http.server.BaseHTTPRequestHandler):
         body = self.read_body()
         time.sleep(self.server.delay / 2)
         status, headers, content = self.ask_forge(body)
-        self.server.record(self.command, self.path, status, body)
+        self.server.record(self.command, self.path, status, body, content)
         time.sleep(self.server.delay / 2)
         self.send_response_only(status)
         for name, value in headers:
@@ -103,9 +111,9 @@ class Proxy(http.server.ThreadingHTTPServer):
             return http.client.HTTPSConnection(forge.netloc, context=self.trust)
         return http.client.HTTPConnection(forge.netloc)
 
-    def record(self, method, path, status, body):
+    def record(self, method, path, status, body, answer):
         comment = b" ".join(body.split()) if "/comments" in path else b""
-        fields = f"{time.time_ns() // 1_000_000}\t{kind(method, path, status)}\t{method}\t{path}\t{status}\t"
+        fields = f"{time.time_ns() // 1_000_000}\t{kind(method, path, status, body, answer)}\t{method}\t{path}\t{status}\t"
         self.log.write(fields.encode() + comment + b"\n")
 
 

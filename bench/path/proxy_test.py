@@ -1,5 +1,6 @@
 """Tests the proxy against an echo server on loopback. Needs openssl."""
 import concurrent.futures
+import gzip
 import http.client
 import http.server
 import pathlib
@@ -68,6 +69,11 @@ class ProxyTest(unittest.TestCase):
         lines = [line.split("\t") for line in (self.folder / "log").read_text().splitlines()]
         self.assertEqual([line[1] for line in lines], ["other", "fetch", "push", "other", "read", "write"])
         self.assertEqual([line[5] for line in lines if line[5]], ["a plan"])
+
+    def test_a_fetch_with_protocol_2_counts_once(self):
+        self.assertEqual(proxy.kind("GET", "/a.git/info/refs?service=git-upload-pack", 200, b"", b"000eversion 2\n"), "other")
+        self.assertEqual(proxy.kind("POST", "/a.git/git-upload-pack", 200, gzip.compress(b"0013command=ls-refs"), b""), "fetch")
+        self.assertEqual(proxy.kind("POST", "/a.git/git-upload-pack", 200, b"0011command=fetch", b""), "other")
 
     def test_tls_is_served_and_verified(self):
         cert, key = self.folder / "cert", self.folder / "key"

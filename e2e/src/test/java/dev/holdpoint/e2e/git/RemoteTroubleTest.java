@@ -22,15 +22,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A remote that is not there, not itself, or not well: each failure says who must act. */
 @InPodLane
@@ -149,6 +154,58 @@ class RemoteTroubleTest {
             assertThatThrownBy(() -> fetch(remote(liar.url(), Optional.of(scene.pem()), GitRemote.Limits.USUAL)))
                     .isInstanceOf(Unavailable.class)
                     .hasMessageContaining("503");
+        }
+    }
+
+    /** Passes requests to Git in the given protocol, unless there is a status to refuse them with. */
+    private Liar relay(String protocol, List<String> methods, AtomicInteger refusal) {
+        HttpBackend backend = new HttpBackend(scene.site);
+        return new Liar(scene, exchange -> {
+            methods.add(exchange.getRequestMethod());
+            boolean zipped = exchange.getRequestHeaders().containsKey("Content-Encoding");
+            byte[] body = (zipped ? new GZIPInputStream(exchange.getRequestBody()) : exchange.getRequestBody())
+                    .readAllBytes();
+            if (refusal.get() > 0) {
+                exchange.sendResponseHeaders(refusal.get(), -1);
+                return;
+            }
+            backend.answer(
+                    new HttpBackend.Request(
+                            exchange.getRequestMethod(),
+                            exchange.getRequestURI().getPath(),
+                            Objects.toString(exchange.getRequestURI().getQuery(), ""),
+                            "application/x-git-upload-pack-request",
+                            protocol,
+                            body),
+                    "nobody",
+                    exchange);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"version=2, POST", "version=0, GET"})
+    void a_later_poll_takes_one_request_and_still_sees_pushes_and_refusals(String protocol, String method) {
+        List<String> methods = new CopyOnWriteArrayList<>();
+        AtomicInteger refusal = new AtomicInteger();
+        try (Liar relay = relay(protocol, methods, refusal);
+                JGitRepository repository =
+                        scene.repository(remote(relay.url(), Optional.of(scene.pem()), GitRemote.Limits.USUAL))) {
+            repository.fetch();
+            methods.clear();
+            repository.fetch();
+            assertThat(methods).containsExactly(method);
+
+            for (int status : List.of(401, 403, 404, 301, 429, 503)) {
+                String commit = scene.commit("Before " + status);
+                scene.force("main");
+                refusal.set(0);
+                assertThat(repository.fetch().at("refs/heads/main")).contains(commit);
+
+                refusal.set(status);
+                assertThatThrownBy(repository::fetch)
+                        .isInstanceOf(status < 429 ? Stalled.class : Unavailable.class)
+                        .hasMessageContaining("HTTP " + status);
+            }
         }
     }
 

@@ -18,7 +18,13 @@ import org.eclipse.jgit.transport.URIish;
 
 /** Runs fetches and pushes against one Git remote, one at a time. */
 final class GitTransport implements AutoCloseable {
+    static {
+        // The JDK closes an idle connection after five seconds, and a new one costs two more round trips.
+        System.getProperties().putIfAbsent("http.keepAlive.time.server", "30");
+    }
+
     private final GitRemote remote;
+    private final CapabilityCache capabilities;
     private final URI url;
     private final Optional<SSLSocketFactory> trust;
 
@@ -35,15 +41,30 @@ final class GitTransport implements AutoCloseable {
      * @throws Stalled when the remote's URL, CA, host key or our own key cannot be used
      */
     GitTransport(GitRemote remote, Supplier<Optional<GitRemote.Credential>> credentials) {
+        this(remote, remote.checked(), credentials, remote.authority().map(Trust::in), new CapabilityCache());
+    }
+
+    private GitTransport(
+            GitRemote remote,
+            URI url,
+            Supplier<Optional<GitRemote.Credential>> credentials,
+            Optional<SSLSocketFactory> trust,
+            CapabilityCache capabilities) {
         this.credentials = credentials;
         this.remote = remote;
-        this.url = remote.checked();
-        this.trust = remote.authority().map(Trust::in);
+        this.url = url;
+        this.trust = trust;
+        this.capabilities = capabilities;
         if (GitRemote.isSsh(url)) {
             use(credentials.get());
         } else {
             TlsPreference.setForUrlConnections();
         }
+    }
+
+    /** A transport that runs beside this one, and shares its HTTPS connections. */
+    GitTransport sibling() {
+        return new GitTransport(remote, url, credentials, trust, capabilities);
     }
 
     /** A new SSH key ends the session of the old one. */
@@ -73,13 +94,14 @@ final class GitTransport implements AutoCloseable {
         lock.lock();
         try {
             use(credentials.get());
-            return talk(local, new TransportSession(trust, remote.limits(), mostBytes), talk);
+            return attempt(local, mostBytes, talk, capabilities);
         } finally {
             lock.unlock();
         }
     }
 
-    private <T> T talk(Repository local, TransportSession session, Talk<T> talk) throws IOException {
+    private <T> T attempt(Repository local, long mostBytes, Talk<T> talk, CapabilityCache cache) throws IOException {
+        TransportSession session = new TransportSession(trust, remote.limits(), mostBytes, cache);
         try (Transport transport = Transport.open(local, new URIish(url.toString()))) {
             transport.setTimeout((int) remote.limits().silence().toSeconds());
             // A pack that leans on objects which are here is filled up with them: it would grow beyond what was sent.
@@ -95,6 +117,11 @@ final class GitTransport implements AutoCloseable {
             return talk.over(transport, session);
         } catch (TransportException e) {
             leave();
+            cache.clear();
+            if (session.hasOnlyCachedAnswer() && !TransportFailures.isOverload(e, session.lastStatus())) {
+                // Only for a GET does the JDK replace a closed connection, and always report a refusal's status.
+                return attempt(local, mostBytes, talk, new CapabilityCache());
+            }
             throw TransportFailures.judge(e, session.lastStatus(), remote);
         } catch (URISyntaxException e) {
             throw new Stalled("The repository's URL cannot be read. Correct spec.url of the ChangeRepository.", e);

@@ -95,10 +95,20 @@ public final class JGitRepository implements Repository, AutoCloseable {
             CommitStyle style,
             Supplier<Optional<GitRemote.Credential>> credentials,
             LongSupplier clock) {
+        this(folder, remote, scope, style, new GitTransport(remote, credentials), clock);
+    }
+
+    private JGitRepository(
+            Path folder,
+            GitRemote remote,
+            RefScope scope,
+            CommitStyle style,
+            GitTransport gitTransport,
+            LongSupplier clock) {
         this.style = style;
         this.remote = remote;
         this.scope = scope;
-        this.gitTransport = new GitTransport(remote, credentials);
+        this.gitTransport = gitTransport;
         BoundedRepository own;
         try {
             Files.createDirectories(folder);
@@ -142,7 +152,12 @@ public final class JGitRepository implements Repository, AutoCloseable {
         this.ledger = scope.hasLedgerApart()
                 ? Optional.of(new LedgerCopy(
                         new JGitRepository(
-                                folder.resolve("ledger"), remote, LedgerCopy.SCOPE, style, credentials, clock),
+                                folder.resolve("ledger"),
+                                remote,
+                                LedgerCopy.SCOPE,
+                                style,
+                                gitTransport.sibling(),
+                                clock),
                         clock))
                 : Optional.empty();
         ledger.ifPresent(copy -> copy.repository().owner = Optional.of(this));

@@ -182,7 +182,7 @@ public final class ModuleRemote implements AutoCloseable {
 
     /** @param depth 0 for the whole history */
     private <T> T talk(List<String> refs, int depth, Exchange<T> exchange) throws IOException {
-        TransportSession session = new TransportSession(Optional.of(tls), LIMITS, MAX_TRANSFER);
+        TransportSession session = new TransportSession(Optional.of(tls), LIMITS, MAX_TRANSFER, new CapabilityCache());
         try (TransportHttp transport = (TransportHttp) Transport.open(local, new URIish(url))) {
             transport.setTimeout((int) LIMITS.silence().toSeconds());
             transport.setHttpConnectionFactory(confined(session));

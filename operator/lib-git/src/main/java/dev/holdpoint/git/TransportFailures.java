@@ -2,6 +2,7 @@ package dev.holdpoint.git;
 
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import java.io.InterruptedIOException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
@@ -75,6 +76,13 @@ final class TransportFailures {
     /** Whether a conversation ended because of what it brought, and not because of the remote. */
     static boolean isTooMuch(TransportException e) {
         return causes(e).stream().anyMatch(TransportFailures::isTooMuch);
+    }
+
+    /** Whether the remote is slow or busy, so that an immediate retry would not help. */
+    static boolean isOverload(TransportException e, int status) {
+        return status == TOO_MANY
+                || status >= FIRST_SERVER_ERROR
+                || causes(e).stream().anyMatch(InterruptedIOException.class::isInstance);
     }
 
     /** Whether it was one object that is too large. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.git;
 
+import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,8 +32,13 @@ final class TransportSession implements HttpConnectionFactory {
     private final long end;
     private long bytes;
     private int lastStatus;
+    private final CapabilityCache capabilities;
+    private boolean usedCache;
+    private boolean answered;
 
-    TransportSession(Optional<SSLSocketFactory> trust, GitRemote.Limits limits, long mostBytes) {
+    TransportSession(
+            Optional<SSLSocketFactory> trust, GitRemote.Limits limits, long mostBytes, CapabilityCache capabilities) {
+        this.capabilities = capabilities;
         this.trust = trust;
         this.mostBytes = mostBytes;
         this.end = System.nanoTime() + limits.whole().toNanos();
@@ -75,7 +81,14 @@ final class TransportSession implements HttpConnectionFactory {
 
     @Override
     public HttpConnection create(URL url, Proxy proxy) throws IOException {
-        return new Line(url, proxy);
+        Optional<byte[]> cached = capabilities.get().filter(any -> CapabilityCache.QUERY.equals(url.getQuery()));
+        usedCache |= cached.isPresent();
+        return cached.isPresent() ? new Cached(url, proxy, cached.get()) : new Line(url, proxy);
+    }
+
+    /** Whether the session began with cached capabilities, and the remote has accepted none of its requests. */
+    boolean hasOnlyCachedAnswer() {
+        return usedCache && !answered;
     }
 
     /**
@@ -112,12 +125,16 @@ final class TransportSession implements HttpConnectionFactory {
         @Override
         public int getResponseCode() throws IOException {
             lastStatus = super.getResponseCode();
+            answered |= lastStatus == HTTP_OK;
             return lastStatus;
         }
 
         @Override
         public InputStream getInputStream() throws IOException {
-            return new Bounded(super.getInputStream());
+            InputStream body = new Bounded(super.getInputStream());
+            return CapabilityCache.QUERY.equals(getURL().getQuery())
+                    ? capabilities.record(body, "gzip".equals(getHeaderField("Content-Encoding")))
+                    : body;
         }
 
         @Override
@@ -128,6 +145,36 @@ final class TransportSession implements HttpConnectionFactory {
         @Override
         public void setHostnameVerifier(HostnameVerifier other) {
             throw new IllegalStateException("nobody but the settings says whom to trust");
+        }
+    }
+
+    /** Sends nothing. */
+    private final class Cached extends JDKHttpConnection {
+        private final byte[] body;
+
+        private Cached(URL url, Proxy proxy, byte[] body) throws IOException {
+            super(trusting(url), proxy);
+            this.body = body;
+        }
+
+        @Override
+        public int getResponseCode() {
+            return HTTP_OK;
+        }
+
+        @Override
+        public String getContentType() {
+            return CapabilityCache.TYPE;
+        }
+
+        @Override
+        public String getHeaderField(String name) {
+            return null;
+        }
+
+        @Override
+        public InputStream getInputStream() {
+            return new ByteArrayInputStream(body);
         }
     }
 

@@ -12,6 +12,8 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.git.LedgerStopped;
+import dev.holdpoint.ports.git.Refs;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
@@ -133,7 +135,10 @@ public final class SettingsReporter {
         String name = repository.getMetadata().getName();
         Map<String, Sha256> seen = LedgerHeads.seenBy(LedgerHeads.states(lister, name));
         try {
-            ledgers.put(uid(repository), LedgerHeads.read(ports.ledgers().apply(repository), seen));
+            Optional<Refs> polled = Optional.of(ports.repositories().apply(repository))
+                    .filter(Repository::isPolled)
+                    .map(Repository::lastFetched);
+            ledgers.put(uid(repository), LedgerHeads.read(ports.ledgers().apply(repository), seen, polled));
         } catch (Unavailable | Stalled e) {
             ledgers.remove(uid(repository));
             LOG.warn(
