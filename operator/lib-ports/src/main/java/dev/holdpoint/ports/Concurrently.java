@@ -1,5 +1,6 @@
 package dev.holdpoint.ports;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -20,6 +21,20 @@ public final class Concurrently {
             return running.join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** Runs reads whose results are cached, and waits for all. A read that fails is repeated, and reported, by the code that needs it. */
+    public static void prefetch(List<Runnable> reads) {
+        reads.stream().map(read -> start(() -> succeeds(read))).toList().forEach(Supplier::get);
+    }
+
+    private static boolean succeeds(Runnable read) {
+        try {
+            read.run();
+            return true;
+        } catch (Unavailable | Stalled e) {
+            return false;
         }
     }
 }

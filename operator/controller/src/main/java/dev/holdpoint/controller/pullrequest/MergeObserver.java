@@ -31,6 +31,7 @@ import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,7 +87,7 @@ final class MergeObserver {
         String commit = context.change().getStatus().branch.changeCommit;
         return new MergeSnapshot(
                 method(),
-                Duration.between(ChangeGroup.appliedAt(context.change()).orElse(Instant.EPOCH), now),
+                Duration.between(lastApply(), now),
                 OnBase.needsNoMerge(context, commit),
                 new LazyFact<>(() -> PullRequestObserver.state(context, pull.get())),
                 new LazyFact<>(() -> head.map(this::content).orElseGet(this::withoutHead)),
@@ -99,6 +100,14 @@ final class MergeObserver {
                         "git fetch origin " + RefNames.branch(context.id()) + " && git merge " + commit
                                 + " && git push",
                         "git pull && git merge " + context.baseHead() + " && git push"));
+    }
+
+    /** A group's merge becomes due with its last apply, whichever of its stacks merges. */
+    private Instant lastApply() {
+        return ChangeGroup.of(context.change(), parts.changes()).changes().stream()
+                .flatMap(it -> ChangeGroup.appliedAt(it).stream())
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
     }
 
     private MergeSnapshot.Rules rules(Supplier<Forge.PullRequest> of) {

@@ -9,7 +9,6 @@ import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.git.Repository;
-import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,9 +36,7 @@ final class PullRequestDisplay {
     /** More than any forge's comment has room for, so that the comment says when the diff is cut. */
     private static final int MAX_DIFF = 1 << 20;
 
-    /** By pull request, the commit status that was set last. After a restart it is set once more, which is harmless. */
-    private final BoundedCache<List<Object>> statuses = new BoundedCache<>();
-
+    private final CommitStatusWriter statuses = new CommitStatusWriter();
     private final AdviceStatus advice;
 
     PullRequestDisplay(AdviceStatus advice) {
@@ -93,11 +91,19 @@ final class PullRequestDisplay {
     /** @param enforced the status that the commit would have if no stack observed */
     void status(
             ChangeContext context, Forge forge, Forge.PullRequest pull, String commit, Forge.CommitStatus enforced) {
+        status(context, forge, pull, commit, enforced, () -> false);
+    }
+
+    /** @param outdated see {@link CommitStatusWriter#set} */
+    void status(
+            ChangeContext context,
+            Forge forge,
+            Forge.PullRequest pull,
+            String commit,
+            Forge.CommitStatus enforced,
+            BooleanSupplier outdated) {
         Forge.CommitStatus status = advice.of(context, commit, enforced);
-        if (!statuses.get(pull.url()).equals(Optional.of(List.of(commit, status)))) {
-            forge.setStatus(commit, status);
-            statuses.put(pull.url(), List.of(commit, status));
-        }
+        statuses.set(pull.url(), commit, status, outdated, () -> forge.setStatus(commit, status));
     }
 
     /** The same for a commit of a merge queue. */

@@ -17,6 +17,7 @@ import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.Predecessor;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot.Revision;
 import dev.holdpoint.core.flow.pullrequest.PullState;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
+import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.change.PlanScopes;
@@ -36,11 +37,13 @@ import dev.holdpoint.reconcile.edits.UnappliedCommits;
 import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.watch.ObservedForge;
+import dev.holdpoint.review.text.PullRequestText;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Reads what {@link PullRequestFlow} decides on in one reconcile, and changes nothing. The performer works on the same objects. */
 final class PullRequestObserver {
@@ -117,7 +120,22 @@ final class PullRequestObserver {
     /** Watches first, so that no update between the two calls is lost. */
     private Optional<Forge.PullRequest> read(long which) {
         parts.poller().watch(change, forge.source(), which);
-        return forge.get(which);
+        Optional<Long> comment =
+                Optional.ofNullable(change.getStatus().pullRequest).map(it -> it.comment);
+        if (which != number || comment.isEmpty() || ChangeGroup.isMember(change) || ParentChanges.isSplit(change)) {
+            return forge.get(which);
+        }
+        Supplier<Optional<Forge.PullRequest>> found = Concurrently.start(() -> forge.get(which));
+        Concurrently.prefetch(List.of(() -> forge.comment(which, comment, new PullRequestText(change).marker())));
+        return found.get();
+    }
+
+    /** Whether the change has reached another phase since this reconcile read it. */
+    boolean hasMovedOn() {
+        return parts.changes()
+                .find(change.getMetadata().getNamespace(), change.getMetadata().getName())
+                .filter(now -> ChangeGroup.phase(now) != ChangeGroup.phase(change))
+                .isPresent();
     }
 
     Discussion discussion() {

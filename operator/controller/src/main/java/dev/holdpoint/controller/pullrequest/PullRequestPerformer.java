@@ -319,7 +319,7 @@ final class PullRequestPerformer {
     }
 
     private Reply status(Forge.PullRequest of, String commit, Forge.CommitStatus status) {
-        return done(() -> parts.display().status(context, forge, of, commit, status));
+        return done(() -> parts.display().status(context, forge, of, commit, status, seen::hasMovedOn));
     }
 
     private Reply pushedNeutral(Pushed pushed) {

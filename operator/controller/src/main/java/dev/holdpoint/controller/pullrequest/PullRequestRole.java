@@ -174,7 +174,8 @@ public final class PullRequestRole implements Role {
         PullRequestSnapshot snapshot = seen.snapshot();
         if (snapshot.pull().state() == PullState.MERGED
                 && !snapshot.change().phase().isEnd()
-                && hasMovedOn(seen.context.change())) {
+                && seen.hasMovedOn()) {
+            // Holdpoint's own merge must not pass for one before the apply.
             return RequeueIntervals.AT_ONCE;
         }
         PullRequestPerformer performer = new PullRequestPerformer(parts, seen, intake, unapplied, turn);
@@ -186,14 +187,6 @@ public final class PullRequestRole implements Role {
             return ProgressThrottle.STEP;
         }
         return last instanceof PullRequestStep.Wait wait ? delay(wait) : RequeueIntervals.OVER;
-    }
-
-    /** Holdpoint's own merge must not pass for one before the apply, because the change was read earlier than the forge. */
-    private boolean hasMovedOn(InfrastructureChange change) {
-        return parts.changes()
-                .byUid(change.getMetadata().getUid())
-                .filter(now -> ChangeGroup.phase(now) != ChangeGroup.phase(change))
-                .isPresent();
     }
 
     private static Duration delay(PullRequestStep.Wait wait) {
