@@ -168,7 +168,17 @@ public record GroupFlow(List<GroupMember> members) {
         return applied.filter(limit::isBefore)
                 .or(queuedUntil::get)
                 .filter(limit::isBefore)
-                .map(any -> hold("applied; merged together with the other stacks: ", due));
+                .map(any -> isLarge(members.size())
+                        ? new Hold(
+                                "applied; merged together with the other stacks once their applies end",
+                                Actor.HOLDPOINT,
+                                WaitReason.GROUP)
+                        : hold("applied; merged together with the other stacks: ", due));
+    }
+
+    /** The applied stacks of a large group do not name the others, or each step of one would rewrite the status of all. */
+    public static boolean isLarge(int stacks) {
+        return stacks > MOST_NAMED + 1;
     }
 
     /** Whether the stack will be applied without anybody's help. */

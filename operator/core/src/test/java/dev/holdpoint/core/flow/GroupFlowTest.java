@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The stack app reads network; dns reads nothing. */
@@ -122,5 +123,20 @@ class GroupFlowTest {
         Map<String, List<String>> cycle = Map.of("a", List.of("b"), "b", List.of("c"), "c", List.of("a"));
         assertThat(group.stream().map(stack -> GroupFlow.upstreams(stack, group, cycle)))
                 .containsExactly(Set.of(), Set.of("a"), Set.of("a", "b"));
+    }
+
+    @Test
+    void an_applied_stack_of_a_large_group_keeps_its_message_while_the_others_advance() {
+        assertThat(Stream.of(STARTING, APPLYING, APPLIED)
+                        .map(progress -> new GroupFlow(List.of(
+                                        member("a", APPLIED),
+                                        member("b", progress),
+                                        member("c", STARTING),
+                                        member("d", STARTING),
+                                        member("e", APPLYING)))
+                                .beforeMerge(NOW, NO_PODS)
+                                .orElseThrow()
+                                .because()))
+                .containsOnly("applied; merged together with the other stacks once their applies end");
     }
 }

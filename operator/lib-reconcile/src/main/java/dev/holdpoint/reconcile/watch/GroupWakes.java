@@ -90,13 +90,16 @@ public final class GroupWakes implements Role {
         // A stack may follow the one that has just ended.
         boolean anyEnded =
                 overview.containsKey(GroupMember.Progress.APPLIED) || overview.containsKey(GroupMember.Progress.FAILED);
+        boolean mergeStillWaits = GroupFlow.isLarge(group.stacks().size())
+                && (overview.containsKey(GroupMember.Progress.STARTING)
+                        || overview.containsKey(GroupMember.Progress.APPLYING));
         return Stream.concat(
                 group.toStart().stream().limit(starts), group.changes().stream().filter(other -> {
                     Phase phase = ChangeGroup.phase(other);
                     return phase == Phase.AwaitingApproval
                             ? differs || anyEnded
                             : differs
-                                    && (phase == Phase.Applied
+                                    && ((phase == Phase.Applied && !mergeStillWaits)
                                             || (phase == Phase.Planning
                                                     && ParentChanges.of(other).isPresent()));
                 }));
