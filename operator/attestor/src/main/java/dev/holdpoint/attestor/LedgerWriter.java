@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -64,7 +65,7 @@ final class LedgerWriter {
             AttestObserver observer,
             LedgerSteps steps,
             Function<ChangeRepository, Ledger> ledgers,
-            Function<ChangeRepository, Repository> readAnew,
+            BiFunction<ChangeRepository, List<ForgeFacts>, Repository> readAnew,
             MemoryBudget memory,
             Consumer<InfrastructureChange> wake) {}
 
@@ -76,7 +77,13 @@ final class LedgerWriter {
 
     /** @param alone whether its last batch was refused as invalid, which any of the changes may have caused */
     private record Due(
-            AttestStep.Append step, int votes, FlowPhase phase, int round, ChangeRepository repository, boolean alone) {
+            AttestStep.Append step,
+            int votes,
+            FlowPhase phase,
+            int round,
+            ChangeRepository repository,
+            Optional<ForgeFacts> facts,
+            boolean alone) {
         boolean isStill(InfrastructureChange change) {
             return Phases.stage(change.getStatus().phase) == phase
                     && Objects.requireNonNullElse(change.getStatus().round, 1) == round;
@@ -103,7 +110,14 @@ final class LedgerWriter {
         ChangeRepository repository = context.settings().repository();
         due.put(
                 context.uid(),
-                new Due(step, snapshot.unrecorded(), snapshot.stage(), snapshot.round(), repository, false));
+                new Due(
+                        step,
+                        snapshot.unrecorded(),
+                        snapshot.stage(),
+                        snapshot.round(),
+                        repository,
+                        ForgeFacts.of(seen, step),
+                        false));
         // Nobody waits for the record of a refusal, nor of an end that had no order.
         boolean unhurried = step instanceof AttestStep.RecordRefusal
                 || (step instanceof AttestStep.RecordEnd && snapshot.order().isEmpty());
@@ -112,7 +126,10 @@ final class LedgerWriter {
 
     private Map<String, Duration> write(List<InfrastructureChange> outlines) {
         Due first = due.get(uid(outlines.getFirst()));
-        Supplier<Repository> refreshed = attempt(() -> parts.readAnew().apply(first.repository()));
+        List<ForgeFacts> expected = outlines.stream()
+                .flatMap(it -> due.get(uid(it)).facts().stream())
+                .toList();
+        Supplier<Repository> refreshed = attempt(() -> parts.readAnew().apply(first.repository(), expected));
         Instant end = ports.steady().instant().plus(LONGEST_BATCH);
         LedgerBatch batch = new LedgerBatch(parts.ledgers());
         Map<String, Duration> delays = new HashMap<>();
@@ -191,7 +208,8 @@ final class LedgerWriter {
                 delays.remove(uid(change));
                 due.computeIfPresent(
                         uid(change),
-                        (uid, it) -> new Due(it.step(), it.votes(), it.phase(), it.round(), it.repository(), true));
+                        (uid, it) -> new Due(
+                                it.step(), it.votes(), it.phase(), it.round(), it.repository(), it.facts(), true));
             } else {
                 delays.put(uid(change), pushFailures.isolate(change, () -> {
                     Concurrently.result(pushed)

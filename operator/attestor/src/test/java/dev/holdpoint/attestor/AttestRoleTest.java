@@ -75,7 +75,7 @@ class AttestRoleTest {
                             appends++;
                             return ledger;
                         },
-                        world.ports().repositories(),
+                        (spec, facts) -> world.ports().repositories().apply(spec),
                         new MemoryBudget(),
                         any -> {}),
                 new AttestPerformer(world.ports(), List.of()),

@@ -10,6 +10,8 @@ import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Edits;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Origin;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot.Unapplied;
+import dev.holdpoint.core.flow.pullrequest.PullState;
+import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.git.UntrustedRef;
@@ -62,7 +64,7 @@ final class IntakeObserver {
     /**
      * Observes any pull request of a repository.
      *
-     * @param discussion with the context of any of its stacks
+     * @param discussion with the context of any of its stacks, and a forge that caches its reads
      * @param planning whether any stack plans pull requests
      */
     static IntakeObserver of(PullRequestDependencies parts, Discussion discussion, boolean planning) {
@@ -70,11 +72,13 @@ final class IntakeObserver {
         Optional<InfrastructureChange> failed = planning && pull.own() && pull.state() == PullRequestState.Open
                 ? FailedChanges.of(pull, parts.changes())
                 : Optional.empty();
-        return new IntakeObserver(
-                parts,
-                discussion,
-                failed.isPresent() ? new Origin.Retry() : origin(parts, discussion, planning),
-                failed);
+        Origin origin = failed.isPresent() ? new Origin.Retry() : origin(parts, discussion, planning);
+        if (origin instanceof Origin.Author
+                && PullRequestObserver.state(discussion.context(), Optional.of(pull)) == PullState.OPEN) {
+            Concurrently.prefetch(
+                    List.of(() -> fetch(discussion), () -> discussion.forge().comments(pull.number())));
+        }
+        return new IntakeObserver(parts, discussion, origin, failed);
     }
 
     /** Observes the pull request of the context's change, which is split. */

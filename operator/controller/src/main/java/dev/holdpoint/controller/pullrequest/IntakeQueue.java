@@ -21,6 +21,7 @@ import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
 import dev.holdpoint.reconcile.watch.ForgePoller;
+import dev.holdpoint.reconcile.watch.ObservedForge;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
@@ -267,7 +268,7 @@ final class IntakeQueue {
             return true;
         }
         ChangeContext context = context(followed);
-        Forge forge = forge(context);
+        ObservedForge forge = new ObservedForge(forge(context));
         if (number == ALL) {
             forge.listOpen().stream()
                     .filter(pull -> !RefNames.isOwn(pull.head())

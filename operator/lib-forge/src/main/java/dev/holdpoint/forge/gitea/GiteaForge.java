@@ -7,6 +7,7 @@ import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.RemarkList;
 import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
+import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
@@ -186,7 +187,9 @@ public final class GiteaForge implements Forge {
 
     @Override
     public List<Remark> remarks(long number) {
-        return RemarkList.of(comments(number), GiteaRemarks.inReviews(api, repo + "/pulls/" + number), self());
+        Supplier<List<Remark>> inReviews =
+                Concurrently.start(() -> GiteaRemarks.inReviews(api, repo + "/pulls/" + number));
+        return RemarkList.of(comments(number), inReviews.get(), self());
     }
 
     @Override
@@ -267,12 +270,13 @@ public final class GiteaForge implements Forge {
             return;
         }
         String labels = repo + "/issues/" + pullRequest.number() + "/labels";
+        Optional<Supplier<Long>> id = label.map(wanted -> Concurrently.start(() -> labelId(wanted)));
         for (JsonNode on : GiteaJson.list(api.get(labels).body())) {
             if (on.path("name").asText().startsWith(LABEL_PREFIX)) {
                 api.send("DELETE", labels + "/" + JsonFields.number(on, "/id"), null);
             }
         }
-        label.ifPresent(wanted -> api.send("POST", labels, Map.of("labels", List.of(labelId(wanted)))));
+        id.ifPresent(wanted -> api.send("POST", labels, Map.of("labels", List.of(wanted.get()))));
     }
 
     /** Synchronized because Gitea would create a second label of the same name. */

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.MergeResults;
 import dev.holdpoint.forge.UnmetRules;
 import dev.holdpoint.forge.http.RestClient;
+import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.forge.Forge.MergeResult;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Merges a pull request through Gitea's API.
@@ -40,11 +42,12 @@ record GiteaMerge(RestClient api, String repo, GiteaConflicts conflicts) {
 
     MergeResult merge(long number, String head, String title, String body, boolean mayRebase) {
         String path = repo + "/pulls/" + number;
+        Supplier<JsonNode> settings = Concurrently.start(() -> api.get(repo).body());
         Optional<MergeResult> known = known(path, head);
         if (known.isPresent()) {
             return known.get();
         }
-        JsonNode repository = api.get(repo).body();
+        JsonNode repository = settings.get();
         Optional<String> style = style(repository, mayRebase);
         if (style.isEmpty()) {
             return style(repository, true).isEmpty()

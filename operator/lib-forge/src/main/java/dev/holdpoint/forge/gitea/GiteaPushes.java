@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
+import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.forge.Forge;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,6 +47,7 @@ final class GiteaPushes {
     }
 
     Set<Forge.Push> of(long number) {
+        Supplier<List<JsonNode>> timeline = Concurrently.start(() -> new GiteaTimeline(api, repo).pushes(number));
         Feed feed = feed(
                 api.get(repo + "/pulls/" + number).body(),
                 feeds.getOrDefault(number, new Feed(Set.of(), Instant.EPOCH)));
@@ -55,7 +58,7 @@ final class GiteaPushes {
 
         Set<Forge.Push> pushes = new HashSet<>(feed.pushes());
         String head = "";
-        for (JsonNode event : new GiteaTimeline(api, repo).pushes(number)) {
+        for (JsonNode event : timeline.get()) {
             // The body lists the new commits with the head last or, for a force-push, the old head and the new one.
             String body = event.path("body").asText();
             List<String> commits =

@@ -6,6 +6,7 @@ import dev.holdpoint.forge.RequiredReviews;
 import dev.holdpoint.forge.UnmetRules;
 import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
+import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -28,14 +30,16 @@ import java.util.stream.Collectors;
 record GiteaRules(RestClient api, String repo, GiteaConflicts conflicts) {
     List<UnmetRule> unmet(Forge.PullRequest pull) {
         String path = repo + "/pulls/" + pull.number();
-        JsonNode now = api.get(path).body();
+        Supplier<JsonNode> current = Concurrently.start(() -> api.get(path).body());
+        Supplier<List<JsonNode>> submitted = Concurrently.start(() -> GiteaPages.all(api, path + "/reviews"));
         JsonNode branch = api.get(branchPath(repo, pull.base())).body();
         String ruleName = branch.path("effective_branch_protection_name").asText("");
         JsonNode rule = ruleName.isEmpty()
                 ? MissingNode.getInstance()
                 : api.get(repo + "/branch_protections/" + RestClient.encode(ruleName), 403, 404)
                         .body();
-        List<JsonNode> reviews = GiteaPages.all(api, path + "/reviews");
+        JsonNode now = current.get();
+        List<JsonNode> reviews = submitted.get();
 
         List<UnmetRule> unmet = new ArrayList<>(checks(requiredChecks(branch), pull.headCommit()));
         unmet.addAll(approvals(branch.path("required_approvals").asLong(), rule, reviews));
