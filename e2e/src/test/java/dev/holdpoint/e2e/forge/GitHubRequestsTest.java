@@ -151,7 +151,10 @@ class GitHubRequestsTest extends OnForge {
             roles.wakeAll();
             run(POLL_INTERVAL);
         }
-        assertThat(hosted.requests().stream().skip(before)).isNotEmpty().allMatch(it -> it.contains("sort=updated"));
+        assertThat(hosted.requests().stream().skip(before))
+                .isNotEmpty()
+                .as("only the polls of updates and of the merge queue")
+                .allMatch(it -> it.contains("sort=updated") || it.contains("gh-readonly-queue"));
 
         hosted.review("carl", number("change-2"), ReviewAction.APPROVE);
         run(POLL_INTERVAL);
