@@ -8,7 +8,6 @@ import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.state.Plans;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
-import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.runs.Assignments;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
 import dev.holdpoint.reconcile.runs.RunReports;
@@ -20,7 +19,7 @@ final class AttestorRunApi implements RunApi {
     private final Plans plans;
     private final ChangeContextLoader contexts;
     private final Changes changes;
-    private final RenderCache renders;
+    private final RunApiDependencies parts;
     private final RunReports reports;
     private final Consumer<InfrastructureChange> wake;
 
@@ -28,7 +27,7 @@ final class AttestorRunApi implements RunApi {
         this.plans = plans;
         this.contexts = contexts;
         this.changes = changes;
-        this.renders = parts.renders();
+        this.parts = parts;
         this.reports = parts.reports();
         this.wake = parts.wake();
     }
@@ -65,10 +64,7 @@ final class AttestorRunApi implements RunApi {
             return Receipt.UNWANTED;
         }
         switch (delivery) {
-            case Delivery.Rendered rendered -> {
-                renders.keep(pod.changeUid(), pod.round(), plan.get().getSpec().digest, rendered.json());
-                reports.delivered(pod);
-            }
+            case Delivery.Rendered rendered -> parts.keepRender(pod, plan.get().getSpec().digest, rendered.json());
             case Delivery.Rejected rejected -> reports.note(pod, rejected);
             case Delivery.Failed failed -> reports.note(pod, failed);
             case Delivery.Stalled stalled -> reports.note(pod, stalled);

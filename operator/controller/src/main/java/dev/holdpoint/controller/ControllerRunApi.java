@@ -281,8 +281,7 @@ final class ControllerRunApi implements RunApi {
         if (plan.isEmpty()) {
             return Receipt.UNWANTED;
         }
-        parts.renders().keep(pod.changeUid(), pod.round(), plan.get().getSpec().digest, rendered.json());
-        parts.reports().delivered(pod);
+        parts.keepRender(pod, plan.get().getSpec().digest, rendered.json());
         return Receipt.STORED;
     }
 
@@ -303,7 +302,10 @@ final class ControllerRunApi implements RunApi {
             return Receipt.UNWANTED;
         }
         InfrastructurePlan stored = ports.plans().store(spec(pod, from.get(), delivered), delivered.plan());
-        parts.reports().delivered(pod);
+        parts.reports()
+                .delivered(
+                        pod,
+                        () -> ports.plans().find(pod.changeUid(), pod.round()).isPresent());
         return stored.getSpec().digest.equals(digest.hex()) ? Receipt.STORED : Receipt.CONFLICT;
     }
 

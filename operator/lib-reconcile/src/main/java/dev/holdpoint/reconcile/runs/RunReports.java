@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * The reports that runs sent to this role besides their results, such as failures. They are kept in memory: after a
@@ -36,7 +37,8 @@ public final class RunReports {
     private static final Duration LONGEST_REST = Duration.ofDays(1);
 
     private final Map<String, RunApi.Delivery> said = new LinkedHashMap<>();
-    private final Set<String> delivered = new HashSet<>();
+    /** By Job, whether its product is still stored. */
+    private final Map<String, BooleanSupplier> delivered = new HashMap<>();
     /** When each timeout in {@link #said} was first seen. */
     private final Map<String, Instant> timedOutAt = new HashMap<>();
 
@@ -80,12 +82,16 @@ public final class RunReports {
                 .orElse(0);
     }
 
-    /** Notes that a run handed its product over; only the name is kept. */
-    public synchronized void delivered(RunApi.RunPod pod) {
+    /**
+     * Notes that a run handed its product over.
+     *
+     * @param stored looks the product up again; it must not refer to the product's bytes
+     */
+    public synchronized void delivered(RunApi.RunPod pod, BooleanSupplier stored) {
         if (delivered.size() >= MAX_ENTRIES) {
             delivered.clear();
         }
-        delivered.add(pod.job());
+        delivered.put(pod.job(), stored);
         // It has room now, and its next round may be smaller.
         crowded.replaceAll(
                 (job, one) -> one.changeUid().equals(pod.changeUid()) ? new Crowded(one.changeUid(), 0) : one);
@@ -93,13 +99,13 @@ public final class RunReports {
 
     /** Whether all that a run had to say is kept: its product, or why there can be none. */
     public synchronized boolean isSpent(String job) {
-        return delivered.contains(job) || givenUp.contains(job) || said.get(job) instanceof RunApi.Delivery.Rejected;
+        return delivered.containsKey(job) || givenUp.contains(job) || said.get(job) instanceof RunApi.Delivery.Rejected;
     }
 
     /** Attempts of this process that have ended and handed nothing over, though settings and room would have let them. */
     private synchronized List<String> failed(Runs.Observation run) {
         return run.ours().stream()
-                .filter(job -> !delivered.contains(job)
+                .filter(job -> !delivered.containsKey(job)
                         && !crowded.containsKey(job)
                         && !(said.get(job) instanceof RunApi.Delivery.Stalled))
                 .toList();
@@ -190,8 +196,12 @@ public final class RunReports {
     }
 
     private Run ending(Runs.Observation run, Sha256 settings, Instant now) {
-        if (delivered(run.job())) {
-            return vanished(run, "its product is kept no longer", now);
+        Optional<BooleanSupplier> stored = product(run.job());
+        if (stored.isPresent()) {
+            // The product may have arrived after the caller looked for it. That delivery wakes the change again.
+            return stored.get().getAsBoolean()
+                    ? new Run.Running(run.attempt())
+                    : vanished(run, "its product is kept no longer", now);
         }
         if (run.ended().isPresent()) {
             return vanished(run, run.ended().get(), now);
@@ -212,8 +222,8 @@ public final class RunReports {
                         + (why.isEmpty() ? "see the events of the Job " + run.job() : why) + ")");
     }
 
-    private synchronized boolean delivered(String job) {
-        return delivered.contains(job);
+    private synchronized Optional<BooleanSupplier> product(String job) {
+        return Optional.ofNullable(delivered.get(job));
     }
 
     private synchronized Run unplanned(Runs.Observation run, List<Objection> said, Instant now) {

@@ -87,7 +87,7 @@ class OrphanedRunCollectorTest {
     void runs_of_a_waiting_change_go_when_what_they_said_is_kept() {
         RunApi.RunPod plan = pod("plan-1");
         RunApi.RunPod refused = pod("plan-2");
-        reports.delivered(plan);
+        reports.delivered(plan, () -> true);
         reports.note(refused, new RunApi.Delivery.Rejected(List.of()));
         reports.note(pod("plan-3"), new RunApi.Delivery.Failed("it crashed"));
         world.runs.ended.addAll(List.of("plan-1", "plan-2", "plan-3", "plan-4"));

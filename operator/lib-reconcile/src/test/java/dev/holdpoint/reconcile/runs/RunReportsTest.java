@@ -10,6 +10,7 @@ import dev.holdpoint.ports.run.RunApi.Diagnostic;
 import dev.holdpoint.ports.run.RunApi.RunPod;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.Runs;
+import dev.holdpoint.reconcile.round.RenderCache;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -166,7 +167,7 @@ class RunReportsTest {
 
     @Test
     void a_product_that_was_handed_over_and_is_kept_no_longer_is_made_again() {
-        reports.delivered(pod(1));
+        reports.delivered(pod(1), () -> false);
 
         assertThat(run(1, null, "render-1")).isEqualTo(new Run.Vanished(1, 0, "its product is kept no longer"));
         assertThat(run(1, "the run finished", "render-1"))
@@ -224,7 +225,7 @@ class RunReportsTest {
         assertThat(reports.wanted("change")).isEqualTo(9);
         assertThat(reports.wanted("another")).isZero();
 
-        reports.delivered(pod(3));
+        reports.delivered(pod(3), () -> true);
         assertThat(reports.wanted("change")).as("once one found its place").isZero();
     }
 
@@ -257,5 +258,13 @@ class RunReportsTest {
 
         assertThat(run(NEW, 1, "the run finished", "render-1"))
                 .isEqualTo(new Run.Vanished(1, 0, "the settings it could not work with are other ones now"));
+    }
+
+    @Test
+    void a_product_that_arrives_after_the_reconcile_looked_for_it_is_not_made_again() {
+        new RunApiDependencies(new RenderCache(), reports, change -> {}).keepRender(pod(1), OLD.hex(), new byte[] {1});
+
+        assertThat(run(1, null, "render-1")).isEqualTo(new Run.Running(1));
+        assertThat(run(1, "the run finished", "render-1")).isEqualTo(new Run.Running(1));
     }
 }
