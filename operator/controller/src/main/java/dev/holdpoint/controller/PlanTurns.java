@@ -3,6 +3,7 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.QueueStatus;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ControllerSnapshot;
@@ -56,6 +57,7 @@ final class PlanTurns {
             this.entry = new QueueEntry(
                     uid(change),
                     change.getSpec().askedBy(),
+                    request(change),
                     change.getSpec().stacks.getFirst(),
                     since,
                     approvedBefore,
@@ -209,9 +211,10 @@ final class PlanTurns {
         for (QueueEntry entry : schedule.admitted()) {
             slots.get(entry.uid()).move(new QueueEntry.Planning(now, now.plus(PlanQueue.LONGEST_TURN)));
             lastTurns.put(entry.requester(), now);
+            lastTurns.put(entry.request(), now);
             wake(entry, reconciling);
         }
-        Set<String> requesters = new HashSet<>();
+        Set<String> owners = new HashSet<>();
         int position = 0;
         for (QueueEntry entry : schedule.waiting()) {
             int actual = ++position;
@@ -220,9 +223,10 @@ final class PlanTurns {
                 slot.shown = Optional.of(new QueueTurn.Waiting(actual));
                 wake(entry, reconciling);
             }
-            requesters.add(entry.requester());
+            owners.add(entry.requester());
+            owners.add(entry.request());
         }
-        lastTurns.keySet().retainAll(requesters);
+        lastTurns.keySet().retainAll(owners);
     }
 
     private void wake(QueueEntry entry, String reconciling) {
@@ -284,5 +288,10 @@ final class PlanTurns {
 
     private static String uid(InfrastructureChange change) {
         return change.getMetadata().getUid();
+    }
+
+    private static String request(InfrastructureChange change) {
+        PullRequestSource pull = change.getSpec().source.pullRequest;
+        return pull == null ? uid(change) : change.getSpec().askedBy() + "#" + pull.number;
     }
 }

@@ -7,13 +7,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Decides which changes are planned now, and the order of the others. Applies go first, then changes that had an approval,
- * then the requesters take turns. Every turn counts for a limited time, so no change can block the queue.
+ * Decides which changes are planned now, and the order of the others. Applies take up to half of the turns. Changes that had
+ * an approval are next, then the requesters take turns, and so do the pull requests of each.
+ * Every turn counts for a limited time, so no change can block the queue.
  *
  * @param limit how many changes are planned at a time
- * @param lastTurns by requester, when one of their changes last got a turn
+ * @param lastTurns by requester and by request, when one of its changes last got a turn
  */
 public record PlanQueue(int limit, List<QueueEntry> entries, Map<String, Instant> lastTurns) {
     /** A longer plan is stuck or waits for a cloud's API, and uses little CPU. */
@@ -25,6 +28,8 @@ public record PlanQueue(int limit, List<QueueEntry> entries, Map<String, Instant
     /** A short outage must not admit every waiting change, and a long one must not block the other repositories. */
     public static final Duration OUTAGE_TURN = Duration.ofSeconds(30);
 
+    private static final Comparator<QueueEntry> APPROVED_FIRST = Comparator.comparing(entry -> !entry.approvedBefore());
+
     /**
      * @param admitted the changes whose turn begins now
      * @param waiting the others that are in line, the next one first
@@ -33,12 +38,9 @@ public record PlanQueue(int limit, List<QueueEntry> entries, Map<String, Instant
 
     public Schedule schedule(Instant now) {
         List<QueueEntry> line = line(now);
-        // A long series of applies must not keep every other change from its review.
-        boolean starved =
-                line.stream().anyMatch(entry -> !now.isBefore(entry.since().plus(APPLY_TURN)));
-        long busy = entries.stream()
-                .filter(entry -> entry.counts(now) && !(starved && entry.state() instanceof QueueEntry.Applying))
-                .count();
+        // A long series of applies must not keep other changes from their reviews.
+        long busy = counting(QueueEntry.Planning.class, now).count()
+                + Math.min(counting(QueueEntry.Applying.class, now).count(), limit / 2);
         int free = Math.clamp(limit - busy, 0, line.size());
         return new Schedule(line.subList(0, free), line.subList(free, line.size()));
     }
@@ -53,33 +55,39 @@ public record PlanQueue(int limit, List<QueueEntry> entries, Map<String, Instant
                                 && other.stack().equals(holder.stack()));
     }
 
+    private Stream<QueueEntry> counting(Class<? extends QueueEntry.State> state, Instant now) {
+        return entries.stream().filter(entry -> state.isInstance(entry.state()) && entry.counts(now));
+    }
+
     /**
-     * @param ahead how many changes of the same requester are being planned or come before this one
-     * @param unservedSince when the requester began to wait for their next turn
+     * @param ahead how many changes of the same owner are being planned or come before this one
+     * @param unservedSince when the owner began to wait for its next turn
      */
     private record Ranked(QueueEntry entry, int ahead, Instant unservedSince) {}
 
     private List<QueueEntry> line(Instant now) {
-        Map<String, Integer> taken = new HashMap<>();
-        entries.stream()
-                .filter(entry -> entry.state() instanceof QueueEntry.Planning && entry.counts(now))
-                .forEach(entry -> taken.merge(entry.requester(), 1, Integer::sum));
-        Comparator<QueueEntry> approvedFirst = Comparator.comparing(entry -> !entry.approvedBefore());
         List<QueueEntry> byArrival = entries.stream()
                 .filter(entry -> entry.state() instanceof QueueEntry.InLine)
-                .sorted(approvedFirst.thenComparing(QueueEntry::since))
+                .sorted(APPROVED_FIRST.thenComparing(QueueEntry::since))
                 .toList();
+        return alternating(alternating(byArrival, QueueEntry::request, now), QueueEntry::requester, now);
+    }
+
+    /** Lets the owners take turns, and keeps the order of each one's changes. */
+    private List<QueueEntry> alternating(List<QueueEntry> line, Function<QueueEntry, String> owner, Instant now) {
+        Map<String, Integer> taken = new HashMap<>();
+        counting(QueueEntry.Planning.class, now).forEach(entry -> taken.merge(owner.apply(entry), 1, Integer::sum));
         Map<String, Instant> unserved = new HashMap<>();
         List<Ranked> ranked = new ArrayList<>();
-        for (QueueEntry entry : byArrival) {
-            Instant since = unserved.computeIfAbsent(entry.requester(), requester -> {
-                Instant last = lastTurns.getOrDefault(requester, Instant.MIN);
+        for (QueueEntry entry : line) {
+            Instant since = unserved.computeIfAbsent(owner.apply(entry), name -> {
+                Instant last = lastTurns.getOrDefault(name, Instant.MIN);
                 return last.isAfter(entry.since()) ? last : entry.since();
             });
-            ranked.add(new Ranked(entry, taken.merge(entry.requester(), 1, Integer::sum) - 1, since));
+            ranked.add(new Ranked(entry, taken.merge(owner.apply(entry), 1, Integer::sum) - 1, since));
         }
         return ranked.stream()
-                .sorted(Comparator.comparing(Ranked::entry, approvedFirst)
+                .sorted(Comparator.comparing(Ranked::entry, APPROVED_FIRST)
                         .thenComparingInt(Ranked::ahead)
                         .thenComparing(Ranked::unservedSince))
                 .map(Ranked::entry)

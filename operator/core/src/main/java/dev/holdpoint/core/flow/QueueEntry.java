@@ -5,11 +5,18 @@ import java.time.Instant;
 /**
  * One change in the {@link PlanQueue}.
  *
+ * @param request the same for all stacks of a pull request
  * @param since when it joined
  * @param approvedBefore whether its previous round had an approval
  */
 public record QueueEntry(
-        String uid, String requester, String stack, Instant since, boolean approvedBefore, State state) {
+        String uid,
+        String requester,
+        String request,
+        String stack,
+        Instant since,
+        boolean approvedBefore,
+        State state) {
     public sealed interface State {}
 
     /** Waits for a turn. */
@@ -25,11 +32,11 @@ public record QueueEntry(
      */
     public record Planning(Instant startedAt, Instant countsUntil) implements State {}
 
-    /** Its apply has started, which needs no turn but takes one from the plans. */
+    /** Its apply has started, which needs no turn but may take one from the plans. */
     public record Applying(Instant countsUntil) implements State {}
 
     public QueueEntry in(State next) {
-        return new QueueEntry(uid, requester, stack, since, approvedBefore, next);
+        return new QueueEntry(uid, requester, request, stack, since, approvedBefore, next);
     }
 
     /** Whether it counts against the limit. */

@@ -17,10 +17,16 @@ class PlanQueueTest {
     private final List<QueueEntry> entries = new ArrayList<>();
     private final Map<String, Instant> lastTurns = new HashMap<>();
 
-    /** The first letter of a name is its requester. */
+    /** The first letter of a name is its requester, and the first two are its pull request. */
     private QueueEntry add(String name, boolean approved, QueueEntry.State state) {
         entries.add(new QueueEntry(
-                name, name.substring(0, 1), "shop", NOW.minusSeconds(100 - entries.size()), approved, state));
+                name,
+                name.substring(0, 1),
+                name.substring(0, 2),
+                "shop",
+                NOW.minusSeconds(100 - entries.size()),
+                approved,
+                state));
         return entries.getLast();
     }
 
@@ -57,6 +63,11 @@ class PlanQueueTest {
     @Test
     void with_one_plan_at_a_time_a_flood_does_not_starve_a_later_requester() {
         join("a1", "a2", "a3", "a4", "b1", "b2");
+
+        assertThat(oneAtATime()).containsExactly("a1", "b1", "a2", "b2", "a3", "a4");
+    }
+
+    private List<String> oneAtATime() {
         List<String> order = new ArrayList<>();
 
         while (!entries.isEmpty()) {
@@ -64,10 +75,11 @@ class PlanQueueTest {
             QueueEntry next = schedule(1, now).admitted().getFirst();
             order.add(next.uid());
             lastTurns.put(next.requester(), now);
+            lastTurns.put(next.request(), now);
             entries.remove(next);
         }
 
-        assertThat(order).containsExactly("a1", "b1", "a2", "b2", "a3", "a4");
+        return order;
     }
 
     @Test
@@ -79,17 +91,35 @@ class PlanQueueTest {
 
         assertThat(queue.schedule(NOW).waiting()).extracting(QueueEntry::uid).containsExactly("a2", "b1");
         assertThat(queue.mustYield(holder, NOW)).isTrue();
-        assertThat(queue.mustYield(new QueueEntry("c1", "c", "dns", NOW, false, planning()), NOW))
+        assertThat(queue.mustYield(new QueueEntry("c1", "c", "c1", "dns", NOW, false, planning()), NOW))
                 .isFalse();
     }
 
     @Test
     void a_starting_apply_takes_a_turn_and_a_long_one_returns_it() {
         add("a1", false, new QueueEntry.Applying(NOW.plus(PlanQueue.APPLY_TURN)));
-        entries.add(new QueueEntry("b1", "b", "shop", NOW, false, new QueueEntry.InLine()));
+        join("b1", "b2");
 
-        assertThat(schedule(1, NOW).admitted()).isEmpty();
-        assertThat(schedule(1, NOW.plus(PlanQueue.APPLY_TURN)).admitted()).hasSize(1);
+        assertThat(schedule(2, NOW).admitted()).hasSize(1);
+        assertThat(schedule(2, NOW.plus(PlanQueue.APPLY_TURN)).admitted()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,1", "2,1", "3,2", "8,4"})
+    void applies_leave_half_of_the_turns_to_plans(int limit, int plans) {
+        for (int i = 0; i < 9; i++) {
+            add("a" + i, false, new QueueEntry.Applying(NOW.plus(PlanQueue.APPLY_TURN)));
+            join("b" + i);
+        }
+
+        assertThat(schedule(limit, NOW).admitted()).hasSize(plans);
+    }
+
+    @Test
+    void the_pull_requests_of_one_requester_alternate_within_that_requesters_turns() {
+        join("a1-dns", "a1-shop", "a1-mail", "a2", "b1", "b2");
+
+        assertThat(oneAtATime()).containsExactly("a1-dns", "b1", "a2", "b2", "a1-shop", "a1-mail");
     }
 
     @Test
@@ -136,13 +166,5 @@ class PlanQueueTest {
         ControllerSnapshot seen = Transcript.controller(facts);
 
         assertThat(QueueNeed.of(seen, Flow.decide(seen, NOW).step())).isEqualTo(need);
-    }
-
-    @Test
-    void a_series_of_applies_keeps_a_plan_waiting_for_one_turn_at_most() {
-        add("a1", false, new QueueEntry.Applying(NOW.plus(PlanQueue.APPLY_TURN)));
-        entries.add(new QueueEntry("b1", "b", "shop", NOW.minus(PlanQueue.APPLY_TURN), false, new QueueEntry.InLine()));
-
-        assertThat(schedule(1, NOW).admitted()).hasSize(1);
     }
 }
