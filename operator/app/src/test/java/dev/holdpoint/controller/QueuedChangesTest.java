@@ -26,11 +26,12 @@ class QueuedChangesTest {
 
     private ShopWorld world;
     private BusyShop roles;
+    private Runnable afterStep = () -> {};
 
     @BeforeEach
     void start() {
         world = new ShopWorld(folder);
-        roles = new BusyShop(world, world.ports().clock(), () -> {});
+        roles = new BusyShop(world, world.ports().clock(), () -> afterStep.run());
         roles.start(Forges.NONE, Forges.NONE, 1);
     }
 
@@ -125,5 +126,17 @@ class QueuedChangesTest {
 
         assertThat(planning()).containsExactly("approved");
         assertThat(roles.status("unreviewed").queue.position).isEqualTo(1);
+    }
+
+    @Test
+    void the_next_change_starts_while_a_review_is_published() {
+        propose("a", "b", "c");
+        List<List<String>> together = new ArrayList<>();
+        afterStep = () -> together.add(planning());
+
+        roles.plan("a");
+
+        assertThat(together).contains(List.of("a", "b"));
+        assertThat(planning()).containsExactly("b");
     }
 }

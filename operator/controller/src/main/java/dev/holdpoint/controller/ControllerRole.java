@@ -87,6 +87,7 @@ final class ControllerRole implements Role {
         ControllerObservation seen = observer.observe(change);
         Instant now = clock.instant();
         FlowDecision<Step> decision = Flow.decide(seen.snapshot(), now);
+        turns.observed(change, seen.snapshot());
         Outcome outcome = performer.perform(decision.step(), seen);
         turns.stepped(change, seen.snapshot(), decision.step(), outcome);
         boolean written = report(change, seen, decision, outcome);

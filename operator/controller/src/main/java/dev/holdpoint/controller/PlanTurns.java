@@ -121,6 +121,14 @@ final class PlanTurns {
         }
     }
 
+    /** Admits the next change before a step that needs no more pods, because a push can take seconds. */
+    synchronized void observed(InfrastructureChange change, ControllerSnapshot seen) {
+        if (QueueNeed.runsAreOver(seen)) {
+            find(change).ifPresent(slot -> count(slot, Duration.ZERO));
+            schedule(uid(change));
+        }
+    }
+
     /** Updates the change's entry after a step. */
     synchronized void stepped(InfrastructureChange change, ControllerSnapshot seen, Step step, Outcome outcome) {
         restore();
@@ -133,8 +141,11 @@ final class PlanTurns {
             }
             case ENTER -> enter(change, isStackFree(seen.stage(), seen.lane()));
             case KEEP ->
-                own.ifPresent(
-                        slot -> count(slot, outcome.trouble().isPresent() ? Duration.ZERO : PlanQueue.LONGEST_TURN));
+                own.ifPresent(slot -> count(
+                        slot,
+                        outcome.trouble().isPresent() || QueueNeed.runsAreOver(seen)
+                                ? Duration.ZERO
+                                : PlanQueue.LONGEST_TURN));
             case AFTER_APPLY -> own.ifPresent(slot -> slot.move(new QueueEntry.AfterApply()));
             case LEAVE -> {
                 boolean applying = seen.stage() == FlowPhase.APPROVED || seen.stage() == FlowPhase.APPLYING;

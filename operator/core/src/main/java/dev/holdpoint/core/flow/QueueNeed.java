@@ -45,6 +45,11 @@ public enum QueueNeed {
         };
     }
 
+    /** Whether the round's pods have delivered. The change then only talks to Git and the forge, and its turn no longer counts. */
+    public static boolean runsAreOver(ControllerSnapshot seen) {
+        return seen.plan() instanceof Run.Delivered && seen.render() instanceof Run.Delivered;
+    }
+
     private static QueueNeed waiting(ControllerSnapshot seen) {
         if (seen.stage() != FlowPhase.PLANNING || seen.settings() instanceof SettingsStanding.NotInForce) {
             return LEAVE;
