@@ -150,6 +150,11 @@ final class PendingRuns implements Runs {
     public void standBy(RunRequest like) {}
 
     @Override
+    public int warmStacks() {
+        return 0;
+    }
+
+    @Override
     public void standDown() {}
 
     @Override

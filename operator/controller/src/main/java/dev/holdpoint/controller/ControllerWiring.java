@@ -89,7 +89,7 @@ public final class ControllerWiring {
                 successions,
                 turns,
                 operator);
-        WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady());
+        WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady(), turns::hasSpareTurn);
         GroupMerges merges = new GroupMerges(new IntakeMerges(new IntakeEdits(), operator, ports.clock()), changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
         SeenVersions versions = new SeenVersions(System::nanoTime);

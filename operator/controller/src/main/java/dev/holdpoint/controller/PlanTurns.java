@@ -198,6 +198,10 @@ final class PlanTurns {
         }
     }
 
+    synchronized boolean hasSpareTurn() {
+        return queue().hasSpareTurn(now());
+    }
+
     /** The value of {@code status.queue}. */
     synchronized Optional<QueueStatus> status(InfrastructureChange change) {
         return find(change)

@@ -6,14 +6,15 @@ import dev.holdpoint.reconcile.housekeeping.Throttle;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides when to refill a stack's warm pool. It refills soon after a refusal, because the agent will return with a
  * better version. It refills later when approvers act next, because they are waiting for other runs: first the
- * attestor's render run, then the apply.
+ * attestor's render run, then the apply. It never refills while the plan queue is full.
  */
 final class WarmPoolRefill {
     private static final Duration SOON = Duration.ofSeconds(3);
@@ -27,10 +28,14 @@ final class WarmPoolRefill {
     private final Runs runs;
     private final Clock clock;
     private final Throttle standDown;
-    private final Map<String, Wish> wishes = new HashMap<>();
+    private final BooleanSupplier spareTurn;
+    /** By stack, the most recently reviewed one last. */
+    private final SequencedMap<String, Wish> wishes = new LinkedHashMap<>();
+
     private boolean outdated;
 
-    WarmPoolRefill(Runs runs, Clock clock) {
+    WarmPoolRefill(Runs runs, Clock clock, BooleanSupplier spareTurn) {
+        this.spareTurn = spareTurn;
         this.runs = runs;
         this.clock = clock;
         this.standDown = new Throttle(clock, STAND_DOWN_EVERY);
@@ -44,7 +49,11 @@ final class WarmPoolRefill {
      * @param refused whether the agent is the one who goes on
      */
     synchronized void like(List<RunRequest> orders, boolean refused) {
-        wishes.put(orders.getFirst().stack(), new Wish(orders, clock.instant().plus(refused ? SOON : AFTER_RENDER)));
+        wishes.putLast(
+                orders.getFirst().stack(), new Wish(orders, clock.instant().plus(refused ? SOON : AFTER_RENDER)));
+        if (wishes.size() > runs.warmStacks()) {
+            wishes.pollFirstEntry();
+        }
     }
 
     /** An apply of this stack starts: nobody else's pods do beside it. */
@@ -73,7 +82,9 @@ final class WarmPoolRefill {
         if (standDown.isDue()) {
             runs.standDown();
         }
-        due().forEach(wish -> wish.orders().forEach(runs::standBy));
+        if (spareTurn.getAsBoolean()) {
+            due().forEach(wish -> wish.orders().forEach(runs::standBy));
+        }
     }
 
     /** A wish that cannot be granted now is dropped: the next round starts its pods itself, and wishes anew. */

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class WarmPoolRefillTest {
     private final ScriptedRuns runs = new ScriptedRuns();
     private final MovingClock clock = new MovingClock();
-    private final WarmPoolRefill next = new WarmPoolRefill(runs, clock);
+    private boolean spareTurn = true;
+    private final WarmPoolRefill next = new WarmPoolRefill(runs, clock, () -> spareTurn);
 
     private static RunRequest order(RunKind kind, String stack) {
         return new RunRequest(
@@ -97,5 +98,21 @@ class WarmPoolRefillTest {
 
         assertThat(runs.expected).isEmpty();
         assertThat(runs.discarded).containsOnlyOnce("all that stand by");
+    }
+
+    @Test
+    void a_series_of_plans_is_followed_by_one_refill_for_its_last_stacks() {
+        spareTurn = false;
+        for (String stack : List.of("dns", "shop", "mail", "shop", "warehouse")) {
+            next.like(List.of(order(RunKind.PLAN, stack)), false);
+            clock.pass(Duration.ofSeconds(10));
+            next.tend();
+        }
+        assertThat(runs.expected).isEmpty();
+
+        spareTurn = true;
+        next.tend();
+
+        assertThat(runs.expected).extracting(RunRequest::stack).containsExactly("shop", "warehouse");
     }
 }

@@ -24,6 +24,11 @@ public final class NoRuns implements Runs {
     }
 
     @Override
+    public int warmStacks() {
+        throw never();
+    }
+
+    @Override
     public void standDown() {
         throw never();
     }

@@ -45,6 +45,14 @@ public record PlanQueue(int limit, List<QueueEntry> entries, Map<String, Instant
         return new Schedule(line.subList(0, free), line.subList(free, line.size()));
     }
 
+    /** Whether plans and starting applies leave a turn unused. Only then may pods start that nobody waits for. */
+    public boolean hasSpareTurn(Instant now) {
+        return entries.stream()
+                        .filter(entry -> entry.counts(now) || entry.state() instanceof QueueEntry.InLine)
+                        .count()
+                < limit;
+    }
+
     /** Whether a change that is about to start its plan must give its turn to an approved change of the same stack. */
     public boolean mustYield(QueueEntry holder, Instant now) {
         return holder.counts(now)

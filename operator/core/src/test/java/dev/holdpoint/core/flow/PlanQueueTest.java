@@ -167,4 +167,16 @@ class PlanQueueTest {
 
         assertThat(QueueNeed.of(seen, Flow.decide(seen, NOW).step())).isEqualTo(need);
     }
+
+    @Test
+    void a_turn_is_spare_if_no_plan_and_no_starting_apply_needs_it() {
+        add("a1", false, planning());
+        add("a2", false, new QueueEntry.Applying(NOW.plus(PlanQueue.APPLY_TURN)));
+        add("a3", false, new QueueEntry.AfterApply());
+        join("b1");
+        PlanQueue queue = new PlanQueue(3, entries, lastTurns);
+
+        assertThat(queue.hasSpareTurn(NOW)).isFalse();
+        assertThat(queue.hasSpareTurn(NOW.plus(PlanQueue.APPLY_TURN))).isTrue();
+    }
 }

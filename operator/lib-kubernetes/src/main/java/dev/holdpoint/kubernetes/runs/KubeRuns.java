@@ -103,6 +103,11 @@ public final class KubeRuns implements Runs {
     }
 
     @Override
+    public int warmStacks() {
+        return warmPool.stacks();
+    }
+
+    @Override
     public void standDown() {
         warmPool.standDown(mayHave);
     }

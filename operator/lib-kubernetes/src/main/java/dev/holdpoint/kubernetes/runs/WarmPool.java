@@ -36,6 +36,10 @@ final class WarmPool {
         this.stacks = stacks;
     }
 
+    int stacks() {
+        return stacks;
+    }
+
     /** Has a run stand by for the next order like this one. */
     void standBy(RunRequest like) {
         if (stacks == 0) {

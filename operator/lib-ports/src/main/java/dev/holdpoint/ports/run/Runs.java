@@ -20,6 +20,9 @@ public interface Runs {
      */
     void standBy(RunRequest like);
 
+    /** For how many stacks the warm pool keeps runs. */
+    int warmStacks();
+
     /** Ends the warm pool's unneeded runs, and those left by an earlier process of this role. */
     void standDown();
 

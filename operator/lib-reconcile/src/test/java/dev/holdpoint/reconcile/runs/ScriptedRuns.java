@@ -64,6 +64,11 @@ public final class ScriptedRuns implements Runs {
     }
 
     @Override
+    public int warmStacks() {
+        return 2;
+    }
+
+    @Override
     public void standDown() {
         discarded.add("standbys");
     }
