@@ -134,10 +134,14 @@ public final class KubeRuns implements Runs {
      * average, and a review for that at each of its steps. Some may be missing: they stood by, for an earlier process.
      */
     private List<Job> attempts(RunKind kind, String asker, String changeUid, int round) {
+        if (kind == RunKind.APPLY) {
+            return job(kind, RunNames.job(kind, asker, changeUid, round, 1)).stream()
+                    .toList();
+        }
         List<Job> all = new ArrayList<>(warmPool.of(kind, asker, changeUid, round));
         LastAttempts.Run run = new LastAttempts.Run(kind, changeUid, round);
-        // What another role starts is not known here, and an apply is looked for as if nothing were.
-        boolean ours = asker.equals(desk.asker()) && kind != RunKind.APPLY;
+        // What another role starts is not known here.
+        boolean ours = asker.equals(desk.asker());
         Optional<Integer> known = ours ? last.of(run) : Optional.empty();
         int missing = 0;
         for (int attempt = 1; known.isPresent() ? attempt <= known.get() : missing < MOST_MISSING; attempt++) {

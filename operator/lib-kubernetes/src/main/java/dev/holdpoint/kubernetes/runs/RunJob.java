@@ -53,6 +53,7 @@ final class RunJob {
                 "the run endpoint of " + desk.asker() + " takes nothing for " + order.asker());
         check(order.kind() != RunKind.APPLY || order.plan().isPresent(), "an apply needs the digest of its plan");
         check(order.kind() != RunKind.APPLY || order.order().isPresent(), "an apply needs the number of its order");
+        check(order.kind() != RunKind.APPLY || order.attempt() == 1, "an apply has only one attempt");
         Map<String, String> annotations = annotations(order);
         annotations.put(RunLabels.CHANGE, change(order));
         order.plan().ifPresent(plan -> annotations.put(RunLabels.PLAN_DIGEST, plan.hex()));

@@ -92,4 +92,19 @@ class LastAttemptsTest {
                 .hasValueSatisfying(
                         (Runs.Observation run) -> assertThat(run.ended()).hasValue("another process started it"));
     }
+
+    @Test
+    void an_apply_is_looked_up_with_one_read_each_time() {
+        RunRequest apply = Orders.order(RunKind.APPLY);
+        List<String> asked = new ArrayList<>();
+        kube.whenAsked(asked::add);
+
+        assertThat(runs.find(RunKind.APPLY, apply.asker(), apply.change().uid, apply.round()))
+                .isEmpty();
+        runs(Orders.DESK).start(apply);
+        assertThat(runs.find(RunKind.APPLY, apply.asker(), apply.change().uid, apply.round()))
+                .isPresent();
+
+        assertThat(asked).filteredOn(one -> one.contains("/jobs/")).hasSize(2);
+    }
 }
