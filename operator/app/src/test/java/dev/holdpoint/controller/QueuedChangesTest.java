@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.Withdrawal;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.PlanQueue;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.BusyShop;
+import dev.holdpoint.reconcile.SeenVersions;
 import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.reconcile.StatusWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,5 +143,26 @@ class QueuedChangesTest {
 
         assertThat(together).contains(List.of("a", "b"));
         assertThat(planning()).containsExactly("b");
+    }
+
+    @Test
+    void the_warm_pool_makes_room_for_the_attestors_render_pod() {
+        roles.open("a");
+        assertThat(world.runs.discarded).doesNotContain("all that stand by");
+        InfrastructureChange change = world.changes().find("agents", "a").orElseThrow();
+        new StatusWriter(
+                        world.kube.client(),
+                        world.ports().clock(),
+                        (before, after) -> {},
+                        new SeenVersions(System::nanoTime))
+                .report(
+                        change,
+                        new Hold("waits for a node", Actor.HOLDPOINT, WaitReason.RENDER_POD.cause()),
+                        status -> {});
+
+        roles.wake("a");
+        roles.runOperator();
+
+        assertThat(world.runs.discarded).contains("all that stand by");
     }
 }

@@ -149,7 +149,10 @@ final class ControllerPerformer {
                         : Outcome.status(s -> s.outdatedSince =
                                 clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
             case Step.AwaitGroup wait -> Outcome.DONE;
-            case Step.Wait wait -> Outcome.DONE;
+            case Step.Wait wait -> {
+                seen.context().map(ChangeContext::change).ifPresent(next::makeRoomFor);
+                yield Outcome.DONE;
+            }
         };
     }
 

@@ -1,8 +1,11 @@
 package dev.holdpoint.controller;
 
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.run.RunRequest;
 import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.reconcile.housekeeping.Throttle;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,6 +63,13 @@ final class WarmPoolRefill {
     synchronized void giveWay(String stack) {
         wishes.computeIfPresent(
                 stack, (name, wish) -> new Wish(wish.orders(), clock.instant().plus(LATER)));
+    }
+
+    /** Empties the pool if the change's render pod has no node. The pod may be the attestor's, which cannot end the operator's runs. */
+    void makeRoomFor(InfrastructureChange change) {
+        if (ChangeProgress.of(change).reason() == WaitReason.RENDER_POD) {
+            runs.dismiss();
+        }
     }
 
     /** Settings are other ones now: what stands by for those before holds accounts that may have been withdrawn. */
