@@ -3,6 +3,7 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.QueueStatus;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ControllerSnapshot;
@@ -56,6 +57,7 @@ final class PlanTurns {
             this.entry = new QueueEntry(
                     uid(change),
                     change.getSpec().askedBy(),
+                    request(change),
                     change.getSpec().stacks.getFirst(),
                     since,
                     approvedBefore,
@@ -119,6 +121,14 @@ final class PlanTurns {
         }
     }
 
+    /** Admits the next change before a step that needs no more pods, because a push can take seconds. */
+    synchronized void observed(InfrastructureChange change, ControllerSnapshot seen) {
+        if (QueueNeed.runsAreOver(seen)) {
+            find(change).ifPresent(slot -> count(slot, Duration.ZERO));
+            schedule(uid(change));
+        }
+    }
+
     /** Updates the change's entry after a step. */
     synchronized void stepped(InfrastructureChange change, ControllerSnapshot seen, Step step, Outcome outcome) {
         restore();
@@ -131,8 +141,11 @@ final class PlanTurns {
             }
             case ENTER -> enter(change, isStackFree(seen.stage(), seen.lane()));
             case KEEP ->
-                own.ifPresent(
-                        slot -> count(slot, outcome.trouble().isPresent() ? Duration.ZERO : PlanQueue.LONGEST_TURN));
+                own.ifPresent(slot -> count(
+                        slot,
+                        outcome.trouble().isPresent() || QueueNeed.runsAreOver(seen)
+                                ? Duration.ZERO
+                                : PlanQueue.LONGEST_TURN));
             case AFTER_APPLY -> own.ifPresent(slot -> slot.move(new QueueEntry.AfterApply()));
             case LEAVE -> {
                 boolean applying = seen.stage() == FlowPhase.APPROVED || seen.stage() == FlowPhase.APPLYING;
@@ -185,6 +198,10 @@ final class PlanTurns {
         }
     }
 
+    synchronized boolean hasSpareTurn() {
+        return queue().hasSpareTurn(now());
+    }
+
     /** The value of {@code status.queue}. */
     synchronized Optional<QueueStatus> status(InfrastructureChange change) {
         return find(change)
@@ -209,9 +226,10 @@ final class PlanTurns {
         for (QueueEntry entry : schedule.admitted()) {
             slots.get(entry.uid()).move(new QueueEntry.Planning(now, now.plus(PlanQueue.LONGEST_TURN)));
             lastTurns.put(entry.requester(), now);
+            lastTurns.put(entry.request(), now);
             wake(entry, reconciling);
         }
-        Set<String> requesters = new HashSet<>();
+        Set<String> owners = new HashSet<>();
         int position = 0;
         for (QueueEntry entry : schedule.waiting()) {
             int actual = ++position;
@@ -220,9 +238,10 @@ final class PlanTurns {
                 slot.shown = Optional.of(new QueueTurn.Waiting(actual));
                 wake(entry, reconciling);
             }
-            requesters.add(entry.requester());
+            owners.add(entry.requester());
+            owners.add(entry.request());
         }
-        lastTurns.keySet().retainAll(requesters);
+        lastTurns.keySet().retainAll(owners);
     }
 
     private void wake(QueueEntry entry, String reconciling) {
@@ -284,5 +303,10 @@ final class PlanTurns {
 
     private static String uid(InfrastructureChange change) {
         return change.getMetadata().getUid();
+    }
+
+    private static String request(InfrastructureChange change) {
+        PullRequestSource pull = change.getSpec().source.pullRequest;
+        return pull == null ? uid(change) : change.getSpec().askedBy() + "#" + pull.number;
     }
 }
