@@ -68,6 +68,9 @@ final class WarmPoolRefill {
     /** Empties the pool if the change's render pod has no node. The pod may be the attestor's, which cannot end the operator's runs. */
     void makeRoomFor(InfrastructureChange change) {
         if (ChangeProgress.of(change).reason() == WaitReason.RENDER_POD) {
+            synchronized (this) {
+                wishes.clear();
+            }
             runs.dismiss();
         }
     }

@@ -72,7 +72,7 @@ final class RemoteObjects {
                 talk.over(line, session);
                 return true;
             } catch (TransportException e) {
-                if (TransportFailures.isTooMuch(e)) {
+                if (TransportFailures.isTooMuch(e) || session.hasOnlyCachedAnswer()) {
                     throw e;
                 }
                 return false;

@@ -3,16 +3,21 @@ package dev.holdpoint.ports;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Runs independent requests at the same time, so that a distant server costs one round trip for all. */
 public final class Concurrently {
+    private static final int PREFETCH_SECONDS = 2;
+    private static final Executor THREADS =
+            task -> Thread.ofPlatform().daemon().name("read").start(task);
+
     private Concurrently() {}
 
     /** Starts a request. The result waits for it, and throws what it threw. */
     public static <T> Supplier<T> start(Supplier<T> request) {
-        CompletableFuture<T> running = CompletableFuture.supplyAsync(
-                request, task -> Thread.ofPlatform().daemon().name("read").start(task));
+        CompletableFuture<T> running = CompletableFuture.supplyAsync(request, THREADS);
         return () -> result(running);
     }
 
@@ -24,17 +29,16 @@ public final class Concurrently {
         }
     }
 
-    /** Runs reads whose results are cached, and waits for all. A read that fails is repeated, and reported, by the code that needs it. */
+    /**
+     * Starts reads whose results are cached, and waits briefly for all. The code that needs a result waits for a slow read, and repeats and
+     * reports a failed one.
+     */
     public static void prefetch(List<Runnable> reads) {
-        reads.stream().map(read -> start(() -> succeeds(read))).toList().forEach(Supplier::get);
-    }
-
-    private static boolean succeeds(Runnable read) {
-        try {
-            read.run();
-            return true;
-        } catch (Unavailable | Stalled e) {
-            return false;
-        }
+        CompletableFuture.allOf(reads.stream()
+                        .map(read -> CompletableFuture.runAsync(read, THREADS))
+                        .toArray(CompletableFuture<?>[]::new))
+                .exceptionally(failure -> null)
+                .completeOnTimeout(null, PREFETCH_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 }
