@@ -334,13 +334,7 @@ abstract class ForgeContract extends OnForge {
                 () -> forge.reviews(number),
                 () -> forge.activity(Optional.empty()));
 
-        hosted.failWith(502);
-        calls.forEach(
-                call -> assertThatThrownBy(call).isInstanceOf(Unavailable.class).hasMessageContaining("502"));
-        hosted.failWith(401);
-        calls.forEach(
-                call -> assertThatThrownBy(call).isInstanceOf(Stalled.class).hasMessageContaining("401"));
-
+        // First, because a concurrent request can outlive a call that has failed.
         hosted.failWith(429);
         int requests = hosted.requests().size();
         calls.forEach(
@@ -353,6 +347,14 @@ abstract class ForgeContract extends OnForge {
                 .hasSize(requests + 1);
 
         hosted.advance(Duration.ofSeconds(11));
+        hosted.failWith(502);
+        calls.forEach(
+                call -> assertThatThrownBy(call).isInstanceOf(Unavailable.class).hasMessageContaining("502"));
+        hosted.failWith(401);
+        calls.forEach(
+                call -> assertThatThrownBy(call).isInstanceOf(Stalled.class).hasMessageContaining("401"));
+
+        hosted.failWith(0);
         assertThat(get(number).state()).isEqualTo(PullRequestState.Open);
     }
 
