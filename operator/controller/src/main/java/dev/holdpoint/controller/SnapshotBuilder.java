@@ -21,6 +21,7 @@ import dev.holdpoint.core.flow.ReplanTurn;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
@@ -97,7 +98,7 @@ final class SnapshotBuilder {
                 ChangeDeadline.of(change, context),
                 settings,
                 source,
-                ChangeOrigin.of(change).requested(),
+                ChangeOperation.of(change).requested(ChangeOrigin.of(change)),
                 change.getSpec().appliesInPart(),
                 basis,
                 plan,

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.RestoreSource;
+import dev.holdpoint.api.StateSource;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.flow.ControllerSnapshot;
@@ -124,6 +126,17 @@ class PlanningChangeTest {
 
         pushed.commit = "1".repeat(40);
         assertThat(seen().requested()).as("one commit of it").isEqualTo(Requested.PROPOSAL);
+    }
+
+    @Test
+    void an_import_or_a_restore_is_repeated_with_its_own_command() {
+        StateSource source = new StateSource();
+        change.getSpec().source.files = null;
+        change.getSpec().source.state = source;
+        assertThat(seen().requested().planAgain()).isEqualTo("run `holdpoint state import` again");
+
+        source.restore = new RestoreSource();
+        assertThat(seen().requested().revise()).isEqualTo("run `holdpoint state restore` again");
     }
 
     @Test

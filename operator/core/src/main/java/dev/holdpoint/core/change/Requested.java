@@ -8,14 +8,16 @@ public enum Requested {
     BRANCH,
     PULL_REQUEST,
     /** Unapplied commits on the base branch. */
-    BASE_BRANCH;
+    BASE_BRANCH,
+    STATE_IMPORT,
+    STATE_RESTORE;
 
     private static final String NEW_CHANGE = "open a new change that names this one in spec.supersedes";
 
     /** How to get corrected files planned. */
     public String revise() {
         return switch (this) {
-            case PROPOSAL -> planAgain();
+            case PROPOSAL, STATE_IMPORT, STATE_RESTORE -> planAgain();
             case BRANCH -> "push a corrected version";
             case PULL_REQUEST -> "push the fix to this pull request";
             case BASE_BRANCH -> "open a pull request with the fix";
@@ -29,6 +31,8 @@ public enum Requested {
             case BRANCH -> NEW_CHANGE;
             case PULL_REQUEST -> "comment `/holdpoint plan`";
             case BASE_BRANCH -> "run `holdpoint propose` with `--reapply` and `--stack`";
+            case STATE_IMPORT -> "run `holdpoint state import` again";
+            case STATE_RESTORE -> "run `holdpoint state restore` again";
         };
     }
 
@@ -38,6 +42,7 @@ public enum Requested {
             case PROPOSAL -> "run `holdpoint propose --no-refresh`";
             case BRANCH -> "open a change with `spec.refresh: Skip`";
             case PULL_REQUEST, BASE_BRANCH -> "comment `/holdpoint plan -refresh=false`";
+            case STATE_IMPORT, STATE_RESTORE -> planAgain();
         };
     }
 }

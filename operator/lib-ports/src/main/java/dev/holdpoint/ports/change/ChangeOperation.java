@@ -3,6 +3,7 @@ package dev.holdpoint.ports.change;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.RestoreSource;
 import dev.holdpoint.api.StateSource;
+import dev.holdpoint.core.change.Requested;
 
 /** What the apply pod does with an approved change. */
 public sealed interface ChangeOperation {
@@ -26,5 +27,14 @@ public sealed interface ChangeOperation {
     /** Whether this is an import or a restore. */
     default boolean storesState() {
         return !(this instanceof Apply);
+    }
+
+    /** An import or a restore has no edits, and is repeated with its own command. */
+    default Requested requested(ChangeOrigin origin) {
+        return switch (this) {
+            case Apply apply -> origin.requested();
+            case Import imported -> Requested.STATE_IMPORT;
+            case Restore restored -> Requested.STATE_RESTORE;
+        };
     }
 }
