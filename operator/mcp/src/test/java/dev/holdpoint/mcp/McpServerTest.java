@@ -334,8 +334,27 @@ final class McpServerTest {
         assertThat(proposed().getSpec().supersedes).isNull();
     }
 
+    @Test
+    void the_change_of_another_requester_is_named_and_not_revised() throws IOException {
+        install();
+        Files.writeString(folder.resolve("infra/shop/main.tf"), "locals {\n  size = 2\n}\n");
+        InfrastructureChange first = proposed();
+        first.getSpec().requester = "ben";
+        cluster.client().resource(first).update();
+
+        assertThat(propose().output())
+                .contains(
+                        "Edited file: shop/main.tf",
+                        first.getMetadata().getName() + " is not revised, because it belongs to ben and you are agent")
+                .doesNotContain("it replaces");
+    }
+
     private InfrastructureChange proposed() {
-        Cli proposed = Cli.run(
+        return stored(propose().output().replaceFirst("(?s).*?Change: (\\S+) .*", "$1"));
+    }
+
+    private Cli propose() {
+        return Cli.run(
                 new ProposeCommand(),
                 "--title",
                 "A",
@@ -343,7 +362,6 @@ final class McpServerTest {
                 folder.resolve("infra").toString(),
                 "--kubeconfig",
                 folder.resolve("kubeconfig").toString());
-        return stored(proposed.output().replaceFirst("(?s).*?Change: (\\S+) .*", "$1"));
     }
 
     private InfrastructureChange failed(InfrastructureChange change, PullRequestState state) {

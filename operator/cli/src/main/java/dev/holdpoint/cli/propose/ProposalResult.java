@@ -79,6 +79,8 @@ record ProposalResult(
 
     /** The lines that follow the wait. */
     Stream<String> lines() {
+        // A refusal is the result, even if the attestor has yet to record it.
+        boolean settled = phase == Phase.Refused && Actor.HOLDPOINT.word().equals(nextActor);
         Stream<String> status = Stream.of(
                 summary == null
                         ? ""
@@ -97,7 +99,7 @@ record ProposalResult(
                         Stream.concat(
                                         status,
                                         Stream.ofNullable(waiting)
-                                                .filter(any -> readyCommand == null)
+                                                .filter(any -> readyCommand == null && !settled)
                                                 .flatMap(ReportedWait::lines))
                                 .filter(line -> !line.isEmpty()))
                 .flatMap(Function.identity());

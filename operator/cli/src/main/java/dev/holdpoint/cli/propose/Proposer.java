@@ -3,6 +3,7 @@ package dev.holdpoint.cli.propose;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
@@ -257,7 +258,7 @@ public final class Proposer {
         List<FileEditSpec> files = Proposal.files(tree, edits.operations(), paths);
         credentials.edits(files, tree, from, stack.getSpec());
         chosen.forEach(one -> scan(tree, one));
-        paths.forEach(path -> progress.accept(edits.operations().get(path) + " " + path));
+        paths.forEach(path -> progress.accept(label(edits.operations().get(path)) + path));
         List<String> leftOut = new ArrayList<>(
                 edited.stream().filter(path -> !paths.contains(path)).toList());
         leftOut.forEach(path -> progress.accept("Left out, because it is outside the stack: " + path));
@@ -276,7 +277,7 @@ public final class Proposer {
         Optional<InfrastructureChange> earlier = revised.or(() -> tree.proposed(name)
                 .filter(it -> !request.separate())
                 .flatMap(it -> cluster.change(namespace, it))
-                .filter(it -> it.getSpec().requester.equals(asked.requester) && isRevisable(it)));
+                .filter(it -> isRevisable(it) && isOwnOrWarn(it, asked.requester)));
         if (!paths.isEmpty()) {
             asked.source.baseCommit = tree.forkFrom(origin.base())
                     .or(() -> tree.forkFrom(from))
@@ -295,6 +296,25 @@ public final class Proposer {
                         + (chosen.size() == 1 ? " for the stack " : " for the stacks ") + StackChoice.names(chosen)
                         + (change.getSpec().supersedes == null ? "" : "; it replaces " + change.getSpec().supersedes));
         return new Opened(change, leftOut, origin.repository().getSpec().forge != null);
+    }
+
+    /** Avoids the operations' names, which read like the actions of a plan. */
+    private static String label(EditOperation operation) {
+        return switch (operation) {
+            case Create -> "New file: ";
+            case Replace -> "Edited file: ";
+            case Delete -> "Deleted file: ";
+        };
+    }
+
+    private boolean isOwnOrWarn(InfrastructureChange earlier, String user) {
+        String requester = earlier.getSpec().requester;
+        if (!requester.equals(user)) {
+            warnings.accept(
+                    "this branch's open change " + ChangeIds.of(earlier) + " is not revised, because it belongs to "
+                            + requester + " and you are " + user + ". Revising it takes that requester's --kubeconfig");
+        }
+        return requester.equals(user);
     }
 
     private static UserError nothingToPropose(String base, WorkingTree.Edits edits) {

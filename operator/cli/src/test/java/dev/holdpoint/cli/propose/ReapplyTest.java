@@ -11,11 +11,13 @@ import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.testing.KubeServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +91,18 @@ final class ReapplyTest {
         assertThat(changes())
                 .extracting(change -> change.getSpec().supersedes)
                 .containsExactlyInAnyOrder(null, refused.getMetadata().getName());
+    }
+
+    @Test
+    void a_refusal_that_is_not_recorded_yet_is_not_waited_for() throws IOException {
+        reapply("--stack", "shop");
+        InfrastructureChange change = changes().getFirst();
+        change.getStatus().phase = Phase.Refused;
+        change.getStatus().nextActor = "holdpoint";
+
+        assertThat(ReportedWait.of(change).command()).startsWith("holdpoint wait");
+        assertThat(ProposalResult.of(change, List.of(), Optional.empty()).lines())
+                .noneMatch(line -> line.contains("holdpoint wait"));
     }
 
     private List<InfrastructureChange> changes() {
