@@ -178,9 +178,9 @@ final class FirstRun {
         context.row("Merges", "by the forge after the apply, which waits for all rules of " + repository.baseBranch);
         context.row(
                 "", "a pull request's other files are merged with it once it has the reviews that the branch requires");
+        branch.print(context);
         context.row("Settings", "change by pull request, in " + repository.settingsPath + " of the repository");
         spare.ifPresent(it -> context.row("Spare key", it.key() + " (" + it.file() + ")"));
-        branch.print(context);
         stacks.print(context);
         stacks.local().print(stacks.stacks(), true);
         stacks.ci().print(context);

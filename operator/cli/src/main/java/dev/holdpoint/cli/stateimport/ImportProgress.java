@@ -35,7 +35,7 @@ public record ImportProgress(StateClient cluster, UserTerminal terminal) {
             terminal.say("It is " + ChangeState.phase(change) + ". " + ChangeState.message(change));
         }
         ApproverCommand.of(change).map(ApproverCommand::lines).ifPresent(terminal::print);
-        terminal.say("Follow it: " + watch(change));
+        terminal.say("Follow it: holdpoint wait " + ChangeIds.of(change));
         return Exit.DONE;
     }
 
@@ -54,14 +54,9 @@ public record ImportProgress(StateClient cluster, UserTerminal terminal) {
                     + ChangeState.reasons(change));
         }
         if (ChangeState.needsAdministrator(change)) {
-            throw UserError.stalled(id + " waits for an administrator: " + ChangeState.message(change) + "\nFollow it: "
-                    + watch(change));
+            throw UserError.stalled(id + " waits for an administrator: " + ChangeState.message(change)
+                    + "\nAfterwards, follow it: holdpoint wait " + id);
         }
-    }
-
-    private static String watch(InfrastructureChange change) {
-        ChangeId id = ChangeIds.of(change);
-        return "kubectl get ichg -n " + id.namespace() + " " + id.name() + " -w";
     }
 
     private static String verb(InfrastructureChange change) {

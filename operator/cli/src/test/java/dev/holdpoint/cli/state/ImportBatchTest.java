@@ -115,7 +115,7 @@ final class ImportBatchTest {
     The state is imported after 2 approvals.
     An approver reads the change, then runs this in a clone:
       holdpoint approve holdpoint-agents/import-a --plan aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
-    Follow it: kubectl get ichg -n holdpoint-agents import-a -w
+    Follow it: holdpoint wait holdpoint-agents/import-a
     """);
         Files.delete(cluster.file("a"));
         assertThat(approved(all(Exit.DONE))).containsExactly("a", "b");
