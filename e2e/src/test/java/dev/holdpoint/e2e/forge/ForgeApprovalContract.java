@@ -387,6 +387,18 @@ abstract class ForgeApprovalContract extends OnForge {
     }
 
     @Test
+    void a_click_after_a_signed_withdrawal_gets_a_reply_with_the_command_that_counts() throws IOException {
+        shop().published().roles.vote("dora", 1, "withdraw");
+        afterCounting();
+        shop.approve("dora");
+
+        assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
+        shop.roles.syncPullRequest();
+        assertThat(hosted.comments(shop.number()).getLast())
+                .contains("The review by `dora` does not count", "holdpoint approve");
+    }
+
+    @Test
     void a_signed_rejection_is_recorded_while_the_forge_is_down() throws IOException {
         shop().published().hosted.failWith(503);
         shop.roles.vote("ada", 1, "reject");

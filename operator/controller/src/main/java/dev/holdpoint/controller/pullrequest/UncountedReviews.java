@@ -47,7 +47,7 @@ final class UncountedReviews {
                             && vote.finding != null
                             && roster.content().people().stream()
                                     .anyMatch(person -> person.name().equals(vote.person))
-                            && (isOverridden(status, vote) || !isRecorded(discussion, vote.review)))
+                            && (isOverridden(discussion, change, vote) || !isRecorded(discussion, vote.review)))
                     .forEach(vote -> reasons.put(vote.review, PullRequestNotices.uncounted(vote.person, vote.finding)));
         } else if (alone
                 && (phase == Phase.Refused || phase == Phase.Drafted)
@@ -70,10 +70,18 @@ final class UncountedReviews {
         return reasons;
     }
 
-    private static boolean isOverridden(ChangeStatus status, VoteStatus vote) {
-        return Stream.ofNullable(status.rejections)
-                .flatMap(List::stream)
-                .anyMatch(it -> it.signed && it.blocks && it.person.equals(vote.person));
+    private static boolean isOverridden(
+            CommentCommands.Discussion discussion, InfrastructureChange change, VoteStatus vote) {
+        ChangeStatus status = change.getStatus();
+        return discussion
+                        .context()
+                        .history()
+                        .recorded(change.getMetadata().getUid(), status.round)
+                        .withdrawn()
+                        .contains(vote.person)
+                || Stream.ofNullable(status.rejections)
+                        .flatMap(List::stream)
+                        .anyMatch(it -> it.signed && it.blocks && it.person.equals(vote.person));
     }
 
     /** A review that the ledger has did count for a plan, if an earlier one. */
