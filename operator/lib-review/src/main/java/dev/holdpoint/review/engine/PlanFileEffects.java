@@ -5,9 +5,11 @@ import dev.holdpoint.core.plan.PlanEffects;
 import dev.holdpoint.core.plan.PlannedAction.Mode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reduces {@code tfplan} to what the apply would do. Actions are compared as the engine encoded them, so every value takes part,
@@ -33,9 +35,13 @@ final class PlanFileEffects {
     private static final Set<Integer> REPLACE_PATHS = Set.of(11);
 
     private static final int ACTION = 1;
+    private static final int VALUES = 2;
+    private static final int SENSITIVE_BEFORE = 3;
+    private static final int SENSITIVE_AFTER = 4;
     private static final int IMPORTING = 5;
-    private static final Set<Integer> SENSITIVE_PATHS = Set.of(3, 4);
+    private static final Set<Integer> SENSITIVE_PATHS = Set.of(SENSITIVE_BEFORE, SENSITIVE_AFTER);
     private static final int NO_OP = 0;
+    private static final int UPDATE = 3;
     private static final int DELETE = 5;
 
     private PlanFileEffects() {}
@@ -61,6 +67,7 @@ final class PlanFileEffects {
         for (byte[] bytes : plan.all(OUTPUTS)) {
             WireMessage output = WireMessage.read(bytes);
             WireMessage change = WireMessage.read(output.only(OUTPUT_CHANGE, "change of an output"));
+            // An output's change does not say whether it adds or removes the sensitive mark, so both count.
             if (change.number(ACTION) != NO_OP) {
                 lines.add(
                         "output " + digest(output, OUTPUT_CHANGE, Set.of()) + " " + digest(change, 0, SENSITIVE_PATHS));
@@ -72,9 +79,24 @@ final class PlanFileEffects {
 
     private static boolean hasEffect(WireMessage resource, WireMessage change) throws InvalidPlanFile {
         String previous = resource.text(PREVIOUS_ADDRESS);
-        return change.number(ACTION) != NO_OP
+        return (change.number(ACTION) != NO_OP && !onlyAddsMarks(change))
                 || change.has(IMPORTING)
                 || (!previous.isEmpty() && !previous.equals(resource.text(ADDRESS)));
+    }
+
+    /** Such an update calls no provider, and the review counts it as no change. Every plan after an import has it, until one is applied. */
+    private static boolean onlyAddsMarks(WireMessage change) throws InvalidPlanFile {
+        Set<Sha256> before =
+                change.all(SENSITIVE_BEFORE).stream().map(Sha256::of).collect(Collectors.toSet());
+        Set<Sha256> after = change.all(SENSITIVE_AFTER).stream().map(Sha256::of).collect(Collectors.toSet());
+        return updatesNoValue(change) && after.containsAll(before) && !before.containsAll(after);
+    }
+
+    private static boolean updatesNoValue(WireMessage change) throws InvalidPlanFile {
+        List<byte[]> values = change.all(VALUES);
+        return change.number(ACTION) == UPDATE
+                && values.size() == 2
+                && Arrays.equals(values.getFirst(), values.getLast());
     }
 
     /** @param skipped the number of a field that the caller digests itself, or 0 */

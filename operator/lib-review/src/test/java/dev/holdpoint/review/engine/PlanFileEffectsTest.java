@@ -7,6 +7,7 @@ import dev.holdpoint.core.plan.PlanEffects;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -46,6 +47,21 @@ class PlanFileEffectsTest {
                 .contains(DIFFER);
         assertThat(between(approved, resource("a.b", UPDATE, text(2, "new"), text(2, "old"))))
                 .contains(DIFFER);
+    }
+
+    @Test
+    void an_update_that_only_marks_more_values_as_sensitive_is_no_effect() throws IOException {
+        byte[] same = join(text(2, "value"), text(2, "value"));
+        assertThat(between(resource("a.b", UPDATE, same, text(3, "x"), text(4, "x"), text(4, "y")), new byte[0]))
+                .isEmpty();
+
+        for (byte[] more : List.of(
+                same,
+                join(same, text(3, "x"), text(4, "y")),
+                join(same, text(4, "y"), text(5, "")),
+                join(text(2, "old"), text(2, "new"), text(4, "y")))) {
+            assertThat(between(new byte[0], resource("a.b", UPDATE, more))).contains(DIFFER);
+        }
     }
 
     @Test
