@@ -388,14 +388,14 @@ abstract class ForgeApprovalContract extends OnForge {
 
     @Test
     void a_click_after_a_signed_withdrawal_gets_a_reply_with_the_command_that_counts() throws IOException {
-        shop().published().roles.vote("dora", 1, "withdraw");
+        shop().published().roles.vote("ada", 1, "withdraw");
         afterCounting();
-        shop.approve("dora");
+        shop.approve("ada");
 
         assertThat(afterCounting()).isEqualTo(Phase.AwaitingApproval);
         shop.roles.syncPullRequest();
         assertThat(hosted.comments(shop.number()).getLast())
-                .contains("The review by `dora` does not count", "holdpoint approve");
+                .contains("The review by `ada` does not count", "holdpoint approve");
     }
 
     @Test
