@@ -1,6 +1,7 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.core.flow.AttestStep;
+import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -18,7 +19,9 @@ record ForgeFacts(long number, boolean reviews, boolean pushes, boolean rules, b
         boolean votes = step instanceof AttestStep.RecordVotes;
         // An order that is held, for example by a window, is tried again without reading its rules.
         boolean rules = release
-                || (votes && BallotObserver.isGiven(seen.snapshot().ballot()) && !ChangeGroup.isMember(seen.change()));
+                || (votes
+                        && seen.snapshot().stage() == FlowPhase.AWAITING_APPROVAL
+                        && !ChangeGroup.isMember(seen.change()));
         return Optional.ofNullable(seen.change().getStatus().pullRequest)
                 .map(pull -> pull.number)
                 .filter(any -> context.dependsOnForge() && (release || votes || step instanceof AttestStep.NumberOrder))

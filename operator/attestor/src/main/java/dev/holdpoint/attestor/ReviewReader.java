@@ -17,7 +17,6 @@ import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.round.RoundReviews;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.ForgePoller;
@@ -79,9 +78,9 @@ final class ReviewReader {
         poller.pollSoon();
     }
 
-    /** Starts polling while a group's plans are rendered, so that its stacks can share their first reading. */
+    /** Starts polling while the plan is rendered, because readings are shared only once polls report their updates. */
     void expect(ChangeContext context) {
-        if (ChangeGroup.isMember(context.change())
+        if (context.dependsOnForge()
                 && context.change().getStatus().countedRound == null
                 && !poller.renew(context.change())) {
             watch(context);
