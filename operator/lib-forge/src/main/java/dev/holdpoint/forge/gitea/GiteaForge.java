@@ -160,9 +160,7 @@ public final class GiteaForge implements Forge {
     @Override
     public Set<Push> pushes(PullRequest pull) {
         long own = self();
-        return pushes.of(pull.number()).stream()
-                .filter(push -> push.account() != own)
-                .collect(Collectors.toSet());
+        return pushes.of(pull).stream().filter(push -> push.account() != own).collect(Collectors.toSet());
     }
 
     @Override

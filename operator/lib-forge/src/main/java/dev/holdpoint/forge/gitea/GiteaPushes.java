@@ -46,11 +46,13 @@ final class GiteaPushes {
         this.repo = repo;
     }
 
-    Set<Forge.Push> of(long number) {
+    Set<Forge.Push> of(Forge.PullRequest pull) {
+        long number = pull.number();
         Supplier<List<JsonNode>> timeline = Concurrently.start(() -> new GiteaTimeline(api, repo).pushes(number));
-        Feed feed = feed(
-                api.get(repo + "/pulls/" + number).body(),
-                feeds.getOrDefault(number, new Feed(Set.of(), Instant.EPOCH)));
+        Feed known = feeds.getOrDefault(number, new Feed(Set.of(), Instant.EPOCH));
+        Feed feed = pull.head().isEmpty()
+                ? feedOfFork(api.get(repo + "/pulls/" + number).body(), known)
+                : feed(repo, pull.head(), known);
         if (feeds.size() >= MAX_REMEMBERED) {
             feeds.clear();
         }
@@ -77,23 +79,22 @@ final class GiteaPushes {
         return range.find() ? new Forge.Push(account, range.group(1), range.group(2)) : new Forge.Push(account, "", "");
     }
 
-    /** Reads from the newest entry back to the branch's creation, or to the entries that were read before. */
-    private Feed feed(JsonNode pull, Feed known) {
-        // A deleted fork has no name, and a private one may be hidden from our account.
+    /** A deleted fork has no name, and a private one may be hidden from our account. */
+    private Feed feedOfFork(JsonNode pull, Feed known) {
         String source = pull.at("/head/repo/full_name").asText("");
-        if (!source.matches("[-\\w.]+/[-\\w.]+")) {
-            return known;
-        }
-        boolean fork = !pull.at("/head/repo_id").equals(pull.at("/base/repo_id"));
-        int[] hidden = fork ? new int[] {403, 404} : new int[0];
-        String ref = RefNames.HEADS + JsonFields.text(pull, "/head/label");
+        return source.matches("[-\\w.]+/[-\\w.]+")
+                ? feed("/repos/" + source, JsonFields.text(pull, "/head/label"), known, 403, 404)
+                : known;
+    }
 
+    /** Reads from the newest entry back to the branch's creation, or to the entries that were read before. */
+    private Feed feed(String source, String branch, Feed known, int... hidden) {
+        String ref = RefNames.HEADS + branch;
         Set<Forge.Push> pushes = new HashSet<>(known.pushes());
         Instant newest = known.upTo();
         Instant from = known.upTo();
         for (int page = 1; page <= MAX_PAGES; page++) {
-            RestClient.Response response =
-                    api.get("/repos/" + source + "/activities/feeds?limit=50&page=" + page, hidden);
+            RestClient.Response response = api.get(source + "/activities/feeds?limit=50&page=" + page, hidden);
             if (!response.ok() || GiteaJson.list(response.body()).isEmpty()) {
                 break;
             }

@@ -2,9 +2,11 @@ package dev.holdpoint.forge.gitea;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.http.RestClient;
+import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Stalled;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Reads the timeline of a pull request on Gitea.
@@ -21,9 +23,11 @@ record GiteaTimeline(RestClient api, String repo) {
     List<JsonNode> pushes(long number) {
         List<JsonNode> pushes = new ArrayList<>();
         String path = repo + "/issues/" + number + "/timeline";
+        Supplier<RestClient.Response> second = Concurrently.start(() -> api.get(path + "?page=2"));
         for (int page = 1; page <= MAX_PAGES; page++) {
-            JsonNode rows = GiteaJson.list(
-                    api.get(page == 1 ? path : path + "?page=" + page).body());
+            RestClient.Response response =
+                    page == 2 ? second.get() : api.get(page == 1 ? path : path + "?page=" + page);
+            JsonNode rows = GiteaJson.list(response.body());
             if (rows.isEmpty()) {
                 return pushes;
             }
