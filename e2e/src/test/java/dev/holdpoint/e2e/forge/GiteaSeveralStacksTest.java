@@ -237,12 +237,16 @@ class GiteaSeveralStacksTest extends SeveralStacksContract {
         stacks.work();
         assertThat(phases(1).values()).containsOnly(Phase.Superseded);
         assertThat(git("diff", "--name-only", "main", BRANCH)).isEqualTo(MODULE);
-        assertThat(hosted.comments(number)).singleElement().asString().contains("payments");
+        assertThat(hosted.comments(number))
+                .satisfiesExactly(
+                        plan -> assertThat(plan).contains("payments"),
+                        ofDecoy -> assertThat(ofDecoy).contains("`carl` does not count"),
+                        ofOldPlans -> assertThat(ofOldPlans).contains("`carl` does not count"));
 
         hosted.comment("dora", number, "/holdpoint plan -replace=module.tags.terraform_data.tags");
         hosted.comment("dora", number, "/holdpoint why");
-        stacks.workUntil("two replies", () -> hosted.comments(number).size() == 5);
-        assertThat(String.join("", hosted.comments(number).subList(3, 5)))
+        stacks.workUntil("two replies", () -> hosted.comments(number).size() == 7);
+        assertThat(String.join("", hosted.comments(number).subList(5, 7)))
                 .contains("names resources of one stack", "-2-app-", "-2-dns-", "-2-network-");
 
         hosted.comment("dora", number, "/holdpoint withdraw");

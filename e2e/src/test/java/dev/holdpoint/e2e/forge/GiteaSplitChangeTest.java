@@ -84,7 +84,10 @@ class GiteaSplitChangeTest extends OnSeveralStacks {
         assertThat(git("diff", "--name-only", base, "main")).isEqualTo(MODULE);
         assertThat(hosted.pullRequests()).hasSize(2);
         assertThat(hosted.page(number).state()).isEqualTo(PullRequestState.Merged);
-        assertThat(hosted.comments(number)).singleElement().asString().contains("**Applied** · 3 stacks");
+        assertThat(hosted.comments(number))
+                .satisfiesExactly(
+                        plan -> assertThat(plan).contains("**Applied** · 3 stacks"),
+                        reply -> assertThat(reply).contains("`ben` does not count"));
         assertThat(parent().message).startsWith("applied and merged by one change per stack: app, dns, network");
         assertThat(parent().conditions)
                 .anyMatch(it -> it.getType().equals("Ready") && it.getStatus().equals("True"));
