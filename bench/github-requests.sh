@@ -6,6 +6,6 @@ set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 table="$(mktemp)"
 trap 'rm -f "$table"' EXIT
-HOLDPOINT_BENCH_TABLE="$table" HOLDPOINT_BENCH_CHANGES="${1:-500}" "$here/holdpoint" test --only GitHubRequestsTest >&2
+HOLDPOINT_BENCH_TABLE="$table" HOLDPOINT_BENCH_CHANGES="${1:-200}" "$here/holdpoint" test --only GitHubRequestsTest >&2
 [ -s "$table" ] || { echo "nothing was measured; see the output above" >&2; exit 1; }
 cat "$table"

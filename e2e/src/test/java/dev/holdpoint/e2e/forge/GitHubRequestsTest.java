@@ -9,6 +9,7 @@ import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.BusyShop;
+import dev.holdpoint.reconcile.ShopWorld;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ class GitHubRequestsTest extends OnForge {
 
     private final StringBuilder table = new StringBuilder("| | Counted | Sent, with 304s |\n|---|---|---|\n");
     private GitHubRepository repository;
+    private ShopWorld world;
     private BusyShop roles;
     private Map<String, String> refs;
 
@@ -41,7 +43,8 @@ class GitHubRequestsTest extends OnForge {
     void install() throws IOException {
         repository = (GitHubRepository) hosted;
         repository.rolesUseDisk = true;
-        roles = new BusyShop(shop().world, repository.server.clock(), this::reportPushes);
+        world = shop().world;
+        roles = new BusyShop(world, repository.server.clock(), this::reportPushes);
         refs = repository.state.git.refs();
     }
 
@@ -167,6 +170,7 @@ class GitHubRequestsTest extends OnForge {
     @EnabledIfEnvironmentVariable(named = "HOLDPOINT_BENCH_TABLE", matches = ".+")
     void an_hour_with_many_open_changes() {
         int changes = Integer.parseInt(System.getenv("HOLDPOINT_BENCH_CHANGES"));
+        world.signPolicy(policy -> policy.maxOpenChanges = changes + 1);
         startWith(changes);
         measure("One hour with " + changes + " changes that await approval", () -> {}, Duration.ofHours(1));
         assertThat(roles.names()).allSatisfy(name -> {
