@@ -16,16 +16,16 @@ const open = async (address, width, height) => {
 /** @type {(name: string) => Promise<Buffer>} */
 const save = (name) => page.screenshot({ path: `${folder}/${name}.png` });
 
-await open(pullRequest, 1200, 1470);
+await open(pullRequest, 1200, 1450);
 await save('pull-request');
-await open('/', 1280, 340);
+await open('/', 1280, 448);
 await save('console-waiting');
 const change = String(await page.locator('main a[href^="/changes/"]').last().getAttribute('href'));
 await open(change, 1280, 900);
 await save('console-change');
 await open('/stacks/prod', 1280, 455);
 await save('console-stack');
-await open('/ledger', 1280, 540);
+await open('/ledger', 1280, 525);
 await save('console-ledger');
 
 await page.emulateMedia({ colorScheme: 'dark' });

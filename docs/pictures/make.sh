@@ -26,4 +26,4 @@ picture() { # PLAN NAME HEIGHT
 }
 picture 17-delete-db-block refused 916
 picture 13-sg-open-world exposed 740
-picture 08-deletion-protection-off unprotected 532
+picture 08-deletion-protection-off unprotected 552
