@@ -1,11 +1,14 @@
 import dev.holdpoint.core.approval.SignatureCheck;
+import dev.holdpoint.core.approval.SshPrivateKey;
 import dev.holdpoint.core.approval.SshSignature;
 import dev.holdpoint.core.scan.hcl.HclReader;
 import dev.holdpoint.core.scan.hcl.HclReading;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /** Times two rules in a warm JVM: half of the time warms up, half is measured. */
@@ -16,10 +19,9 @@ final class CoreBench {
         long seconds = Long.parseLong(args[0]);
         Path work = Path.of(args[1]);
         for (String type : List.of("ed25519", "ecdsa", "rsa")) {
-            byte[] message = Files.readAllBytes(work.resolve(type + ".message"));
-            String signature = Files.readString(work.resolve(type + ".message.sig"));
-            double nanos = measure(
-                    seconds, () -> SshSignature.check(signature, message, "git") instanceof SignatureCheck.Good);
+            SshPrivateKey key = SshPrivateKey.parse(Files.readString(work.resolve(type))).orThrow();
+            verifyNew(seconds * 500_000_000L, key);
+            double nanos = verifyNew(seconds * 500_000_000L, key);
             System.out.printf("| our SSHSIG verifier, %s | %.0f µs |%n", type, nanos / 1e3);
         }
         String text = Files.readString(work.resolve("all.tf"));
@@ -27,6 +29,20 @@ final class CoreBench {
         System.out.printf(
                 "| our configuration reader, %d bytes | %.1f ms, %.1f MB/s |%n",
                 text.length(), nanos / 1e6, text.length() / nanos * 1e3);
+    }
+
+    /** Nanoseconds for one verification. Each message is new, because the verifier caches good signatures. */
+    private static double verifyNew(long nanos, SshPrivateKey key) {
+        long start = System.nanoTime();
+        long spent = 0;
+        long runs = 0;
+        do {
+            byte[] message = UUID.randomUUID().toString().repeat(24).getBytes(StandardCharsets.UTF_8);
+            String signature = key.sign(message, "git");
+            spent += (long) run(0, () -> SshSignature.check(signature, message, "git") instanceof SignatureCheck.Good);
+            runs++;
+        } while (System.nanoTime() - start < nanos);
+        return (double) spent / runs;
     }
 
     /** A copy, so that nothing is kept from the run before. */
