@@ -26,7 +26,12 @@ record ReleasedData(String commit, String root, String head, int entries) {
                         "ec0017f2",
                         "a06696bab4b3afa1d5e4cd7eb55dc3447cff45150f1c9dc66d8e986b7a99a4e4",
                         "4e803583abb443fcdeb370ed3f92d02d900eee4034848e84df78fae523044dd3",
-                        26));
+                        26),
+                new ReleasedData(
+                        "646d7d61",
+                        "180a3e3b44b583765f41ef14ffd90a38e125300c3737fb96b039fed115c2340c",
+                        "c375dcfce9615c6b6675d085731d1d1c4b3f71c23fc1fbdc4b6b2eb3b84fc06b",
+                        73));
     }
 
     Path file(String name) {
