@@ -7,11 +7,15 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Explains finding ids to callers that have only the id, which is all that the ledger records of a refusal. */
 public final class RuleBook {
     private static final String BESIDE = "/findings/beside-the-verdict.txt";
+    private static final Map<String, Rule.Group> GROUPS =
+            Checks.rules().stream().collect(Collectors.toMap(Rule::name, Rule::group));
 
     private RuleBook() {}
 
@@ -34,6 +38,11 @@ public final class RuleBook {
                         .filter(parts -> parts.length == 3 && parts[0].equals(name))
                         .map(parts -> new Entry(parts[1], Optional.of(parts[2])))
                         .findFirst());
+    }
+
+    /** The review's section for a finding. Findings of the scan have no {@link Rule}, and need attention. */
+    public static Rule.Group group(String name) {
+        return GROUPS.getOrDefault(name, Rule.Group.ATTENTION);
     }
 
     /** The names of the verdict's rules, in the order of judging. */

@@ -38,6 +38,7 @@ public final class ImportDerivation {
     /** The rule id of every finding about an import. */
     public static final Rule RULE = new Rule(
             "state-import",
+            Rule.Group.ATTENTION,
             "a change imports a state into a stack that has none",
             "ask, high",
             "The stack manages these resources from then on, and its lineage can never be changed.");

@@ -25,6 +25,7 @@ public final class RestoreFindings {
     /** The rule id of every finding about a restore. */
     public static final Rule RULE = new Rule(
             "state-restore",
+            Rule.Group.ATTENTION,
             "a change makes a former version or a candidate the current state",
             "ask, high; critical if it forgets data, keys or secrets; refuse if it forgets or moves a guarded resource",
             "A forgotten resource keeps running unmanaged, and the next apply may create it a second time.");

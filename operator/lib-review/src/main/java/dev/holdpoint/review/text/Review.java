@@ -1,8 +1,10 @@
 package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.review.RuleBook;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -45,14 +47,6 @@ public final class Review {
     private static final String ONLY_ADVICE =
             "\nThis stack only observes. Nothing can be approved here, and Holdpoint blocks, applies and merges nothing. Merge and apply as usual.\n";
 
-    private static final Set<String> WEAKER = Set.of("protection-lowered", "backup-lowered");
-    private static final Set<String> EXPOSURE = Set.of(
-            "network-exposure", "identity-widened", "plan-role-writes", "secret-published", "provider-retargeted");
-    private static final Set<String> CONTENT = Set.of("content-removed", "data-overwritten");
-
-    /** The lists of lost resources say the same as these findings. */
-    private static final Set<String> LOSSES = Set.of("destroy", "destroy-of-unknown");
-
     private final ReviewModel model;
     private final LostResources lost;
     private final List<Finding> refusals;
@@ -92,8 +86,9 @@ public final class Review {
         this.model = model;
         this.lost = new LostResources(model);
         this.refusals = findings(Severity.REFUSE).toList();
-        this.asking =
-                findings(Severity.ASK).filter(it -> !LOSSES.contains(it.rule())).toList();
+        this.asking = findings(Severity.ASK)
+                .filter(it -> RuleBook.group(it.rule()) != Rule.Group.LOST_RESOURCES)
+                .toList();
         this.alerts = new ReviewAlerts(lost, concat(refusals, asking));
     }
 
@@ -176,9 +171,9 @@ public final class Review {
                                         : "More reasons for the refusal",
                                 refusing),
                         destroyed,
-                        take("Data or settings removed by an update", left, CONTENT),
-                        take("Weaker protection", left, WEAKER),
-                        take("Exposure and access", left, EXPOSURE),
+                        take("Data or settings removed by an update", left, Rule.Group.REMOVED_CONTENT),
+                        take("Weaker protection", left, Rule.Group.WEAKER_PROTECTION),
+                        take("Exposure and access", left, Rule.Group.EXPOSURE),
                         Section.of("Needs attention", left),
                         forgotten)
                 .filter(section -> !section.lines().isEmpty())
@@ -218,10 +213,10 @@ public final class Review {
                 .findFirst();
     }
 
-    private static Section take(String title, List<Finding> left, Set<String> rules) {
+    private static Section take(String title, List<Finding> left, Rule.Group group) {
         List<Finding> taken =
-                left.stream().filter(it -> rules.contains(it.rule())).toList();
-        left.removeIf(it -> rules.contains(it.rule()));
+                left.stream().filter(it -> RuleBook.group(it.rule()) == group).toList();
+        left.removeIf(it -> RuleBook.group(it.rule()) == group);
         return Section.of(title, taken);
     }
 

@@ -93,7 +93,7 @@ class RedactionTest {
          "after": {"engine_version": "15.13", "s3_import": [{"source_version": "2"}], "tags": {"my_WORD": "a WORD"}},
          "before_sensitive": {"x": true}}}]}""".replace("WORD", secret).getBytes(StandardCharsets.UTF_8);
         String saw = "Provider hashicorp/aws runs at version 6.46.0.";
-        Finding note = new Rule("scan-provider-unlocked", "when", "note", "Why.")
+        Finding note = new Rule("scan-provider-unlocked", Rule.Group.ATTENTION, "when", "note", "Why.")
                 .note(Tier.NONE)
                 .saw(saw)
                 .requester("Run `terraform version`.");

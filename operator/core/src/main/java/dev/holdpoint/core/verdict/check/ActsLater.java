@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 final class ActsLater implements Check {
     static final Rule RULE = new Rule(
             "acts-later",
+            Rule.Group.ATTENTION,
             "a schedule, expiry, automatic deletion or other automation is created, enabled, retargeted, or acts"
                     + " sooner or more widely; or a template or program runs whose effects no plan shows. Automation for a"
                     + " resource that the same plan creates is exempt",

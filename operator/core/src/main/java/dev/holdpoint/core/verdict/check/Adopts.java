@@ -34,6 +34,7 @@ import java.util.regex.Pattern;
 final class Adopts implements Check {
     static final Rule RULE = new Rule(
             "adopts",
+            Rule.Group.ATTENTION,
             "an existing resource is imported; or a new one overwrites an object of the same name, the members of"
                     + " a role, a bucket's setting, or a DNS record",
             "ask, normal, for an import that changes nothing; ask, high, for an import with an update or into a"

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 final class BackupLowered implements Check {
     static final Rule RULE = new Rule(
             "backup-lowered",
+            Rule.Group.WEAKER_PROTECTION,
             "backup retention is shortened, point-in-time recovery or final snapshots are turned off, backup"
                     + " copies are removed, or such a setting is known only after apply; or a tag whose name suggests that"
                     + " backups select by it is removed or changed; or a database changes its major version",

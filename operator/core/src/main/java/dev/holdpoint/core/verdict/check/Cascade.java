@@ -14,6 +14,7 @@ import java.util.List;
 final class Cascade implements Check {
     static final Rule RULE = new Rule(
             "cascade",
+            Rule.Group.ATTENTION,
             "an edit replaces one resource, and two or more others are replaced because its new values are not"
                     + " known yet",
             "note, with the attribute that causes it",

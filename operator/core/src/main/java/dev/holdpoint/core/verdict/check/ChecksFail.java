@@ -12,6 +12,7 @@ import java.util.List;
 final class ChecksFail implements Check {
     static final Rule RULE = new Rule(
             "checks-fail",
+            Rule.Group.ATTENTION,
             "a `check` block or another condition in the configuration fails, or cannot be evaluated",
             "ask, normal",
             "The configuration's authors wrote this condition to detect a problem.");

@@ -23,6 +23,7 @@ import java.util.Set;
 final class CodeRuns implements Check {
     static final Rule RULE = new Rule(
             "code-runs",
+            Rule.Group.ATTENTION,
             "a resource with a provisioner changes, a data source such as `external` runs a program, or an action"
                     + " is invoked",
             "refuse; ask, high, if the stack's `permits` allows it; from edition 2, a note for a data source that is read"

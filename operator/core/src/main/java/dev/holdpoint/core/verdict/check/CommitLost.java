@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 final class CommitLost implements Check {
     static final Rule RULE = new Rule(
             BaseDifference.LOST_RULE,
+            Rule.Group.ATTENTION,
             "the base branch lacks an applied commit",
             "ask, high, with `maintenance`; otherwise note, as for an empty plan or a rewrite that undoes nothing",
             "A plan without the commit's edits undoes them.");

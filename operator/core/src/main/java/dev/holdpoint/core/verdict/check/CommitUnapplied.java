@@ -11,6 +11,7 @@ import java.util.List;
 final class CommitUnapplied implements Check {
     static final Rule RULE = new Rule(
             "commit-unapplied",
+            Rule.Group.ATTENTION,
             "the plan includes unapplied commits, without `BaseBranch`",
             "note",
             "The change's diff does not show their edits.");

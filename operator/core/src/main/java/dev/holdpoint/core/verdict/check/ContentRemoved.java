@@ -22,6 +22,7 @@ import java.util.TreeMap;
 final class ContentRemoved implements Check {
     static final Rule RULE = new Rule(
             "content-removed",
+            Rule.Group.REMOVED_CONTENT,
             "an update removes keys, blocks or items, such as environment variables, rules, targets, policy"
                     + " statements or parts of a template; or it disables the resource or scales it to zero; or it rebuilds a DynamoDB index",
             "ask, high",

@@ -11,6 +11,7 @@ import java.util.List;
 final class CredentialPushed implements Check {
     static final Rule RULE = new Rule(
             ScanFinding.CREDENTIAL,
+            Rule.Group.ATTENTION,
             "an added line has a credential",
             "with `maintenance`, ask: high, or normal if only its name is suspicious; otherwise note",
             "Git keeps deleted lines.");

@@ -15,6 +15,7 @@ import java.util.Optional;
 final class CustomRuleFindings implements Check {
     static final Rule RULE = new Rule(
             "own-rule",
+            Rule.Group.ATTENTION,
             "a custom rule in one of your policies (`spec.rules`) is true for a resource, or cannot be evaluated"
                     + " before the apply",
             "refuse or ask, as the rule says; an invalid rule refuses",

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 final class Destroy implements Check {
     static final Rule RULE = new Rule(
             "destroy",
+            Rule.Group.LOST_RESOURCES,
             "any other resource of a known type is destroyed, replaced or removed from the state",
             "ask: high in production, otherwise normal; always normal for a resource that exists only in the"
                     + " state, such as a `null_resource`",

@@ -15,6 +15,7 @@ import java.util.List;
 final class DestroyOfUnknown implements Check {
     static final Rule RULE = new Rule(
             "destroy-of-unknown",
+            Rule.Group.LOST_RESOURCES,
             "a resource whose type is not in the catalog is destroyed, replaced or removed from the state",
             "ask, high",
             "An unknown resource type may store data that cannot be recreated.");

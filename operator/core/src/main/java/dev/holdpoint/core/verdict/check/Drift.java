@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 final class Drift implements Check {
     static final Rule RULE = new Rule(
             "drift",
+            Rule.Group.ATTENTION,
             "the refresh finds that a resource was deleted or changed outside Holdpoint",
             "ask, critical, if a resource that stores data, keys or secrets is missing or had a protection or"
                     + " backup weakened; ask, high, if another protection was weakened, one setting exposed the resource, or"

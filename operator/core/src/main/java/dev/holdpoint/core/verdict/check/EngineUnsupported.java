@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class EngineUnsupported implements Check {
     static final Rule RULE = new Rule(
             "engine-unsupported",
+            Rule.Group.ATTENTION,
             "the JSON format is not 1.x, the engine is older than 1.5.1 or is 2.0 or newer, or the plan contains"
                     + " an action that this version of Holdpoint does not know",
             "refuse",

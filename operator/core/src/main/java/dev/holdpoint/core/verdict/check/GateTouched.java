@@ -21,6 +21,7 @@ import java.util.Set;
 final class GateTouched implements Check {
     static final Rule RULE = new Rule(
             "gate-touched",
+            Rule.Group.ATTENTION,
             "a resource changes that the stack lists in `spec.gate` (Holdpoint's own state storage, backups, keys"
                     + " and roles), or one that belongs to such a resource, such as a bucket's policy",
             "ask, critical",

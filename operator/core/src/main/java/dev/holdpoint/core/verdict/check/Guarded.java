@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 final class Guarded implements Check {
     static final Rule RULE = new Rule(
             "guarded",
+            Rule.Group.ATTENTION,
             "a resource under a DeletionGuard is destroyed, replaced, removed from the state, moved or imported,"
                     + " or loses a protection, a column or a volume; more of its data expires, or is overwritten; the refresh does not find it; or a CloudFormation update has unknown effects. A setting counts for the resource that it configures",
             "refuse; ask, critical, if the guard was lifted for exactly this address before the change was opened, with a backup or the statement that none is needed if data is lost. With `maintenance`, a move within one type and an import that changes nothing need no lift, if the same guards cover the resource afterwards and neither address has a lift",

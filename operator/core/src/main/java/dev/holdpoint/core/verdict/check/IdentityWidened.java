@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 final class IdentityWidened implements Check {
     static final Rule RULE = new Rule(
             "identity-widened",
+            Rule.Group.EXPOSURE,
             "a policy newly allows a wildcard, identity management, access to all data or secrets, or an account,"
                     + " a person or everyone; or it denies less or drops conditions; or a near-admin role is granted; or a"
                     + " credential is created; or a service may newly assume a role; or a container gets privileges on its"

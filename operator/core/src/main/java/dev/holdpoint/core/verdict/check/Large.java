@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class Large implements Check {
     static final Rule RULE = new Rule(
             "large",
+            Rule.Group.ATTENTION,
             "more than 60 resources change; resources that only get the same new labels count as one",
             "ask, one tier up",
             "A dangerous line is easy to miss in a plan this large.");

@@ -17,6 +17,7 @@ import java.util.Map;
 final class LooksRenamed implements Check {
     static final Rule RULE = new Rule(
             "looks-renamed",
+            Rule.Group.ATTENTION,
             "a resource is destroyed, and one of the same type with the same identity is created",
             "note, with the `moved` block to write",
             "Renaming a block without a `moved` block destroys the resource and creates an empty one.");

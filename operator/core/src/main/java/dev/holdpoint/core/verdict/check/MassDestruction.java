@@ -22,6 +22,7 @@ import java.util.Set;
 final class MassDestruction implements Check {
     static final Rule RULE = new Rule(
             "mass-destroy",
+            Rule.Group.ATTENTION,
             "the plan is a destroy run (made with `-destroy`, or a delete has no reason in the configuration); or"
                     + " it destroys, replaces or forgets more resources than `massDestroy.count` (default 5), or more than"
                     + " `massDestroy.percent` of the stack (default 20%) and at least `massDestroy.minCount` resources"

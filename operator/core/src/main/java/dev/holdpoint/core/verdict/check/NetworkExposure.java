@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 final class NetworkExposure implements Check {
     static final Rule RULE = new Rule(
             "network-exposure",
+            Rule.Group.EXPOSURE,
             "a firewall admits at least as many public addresses as a /8, in one rule or in several together; or a"
                     + " resource gets a public address or endpoint; or a data store joins another security group; or a"
                     + " replica, restored copy, mount target or proxy joins a group that the plan does not create. Exposure"

@@ -10,6 +10,7 @@ import java.util.List;
 final class OutOfWindow implements Check {
     static final Rule RULE = new Rule(
             "out-of-window",
+            Rule.Group.ATTENTION,
             "a policy's change window is closed, or a freeze is in effect",
             "refuse until it opens; in the cluster the plan is still reviewed, and its apply waits",
             "The people who would fix a failed change may be unavailable.");

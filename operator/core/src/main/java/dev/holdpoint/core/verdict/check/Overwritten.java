@@ -14,6 +14,7 @@ import java.util.List;
 final class Overwritten implements Check {
     static final Rule RULE = new Rule(
             "data-overwritten",
+            Rule.Group.REMOVED_CONTENT,
             "a backup is restored over an existing resource; or a program that runs during the apply drops or"
                     + " empties tables, schemas or databases, or deletes folders, disks or objects; or an update deletes"
                     + " columns or volumes",

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 final class PartlyApplied implements Check {
     static final Rule RULE = new Rule(
             "partly-applied",
+            Rule.Group.ATTENTION,
             "since the stack's last full apply, another change was applied in part, and this plan destroys resources that it created, creates those that it destroyed, or changes the same ones",
             "ask, high, with `maintenance`; otherwise note. Such a plan is never auto-approved",
             "The other change's edits were not merged, so any plan without them undoes its work.");

@@ -25,6 +25,7 @@ import java.util.Map;
 final class PlanForged implements Check {
     static final Rule RULE = new Rule(
             "plan-forged",
+            Rule.Group.ATTENTION,
             "the plan file is malformed or differs from its JSON rendering; or its configuration or variables"
                     + " differ from Git; or its targets or mode differ from the change; or its state differs from the registered state beyond reported drift; or a change"
                     + " starts from other values than the state has",

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 final class PlanIncomplete implements Check {
     static final Rule RULE = new Rule(
             "plan-incomplete",
+            Rule.Group.ATTENTION,
             "planning failed (`errored`), the engine would not apply the plan (`applyable: false`) although it has"
                     + " changes, or the plan cannot be read; or the plan is `applyable` but lists nothing",
             "refuse; ask, normal, if nothing is listed; note for Terraform 1.5, whose JSON does not say whether"

@@ -11,6 +11,7 @@ import java.util.List;
 final class PlanPartial implements Check {
     static final Rule RULE = new Rule(
             "plan-partial",
+            Rule.Group.ATTENTION,
             "the plan covers only part of the configuration: `complete: false`, deferred changes, targets or"
                     + " excludes, or resources in the prior state that the plan does not list; or the change requests targets or a refresh mode",
             "ask, one tier up; normal for a refresh-only plan, high without a refresh. Refuse a requested one without `maintenance`, if a target"

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 final class PlanRoleWrites implements Check {
     static final Rule RULE = new Rule(
             "plan-role-writes",
+            Rule.Group.EXPOSURE,
             "a plan grants write access to the stack's plan role: by a resource or trust policy, an inline or attached policy, a KMS grant, EKS access, a Google Cloud binding, or an Azure role or Key Vault policy for the caller",
             "ask, critical",
             "Plans run before anyone approves, so an unapproved change could use this access.");

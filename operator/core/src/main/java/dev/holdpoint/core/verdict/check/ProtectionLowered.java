@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class ProtectionLowered implements Check {
     static final Rule RULE = new Rule(
             "protection-lowered",
+            Rule.Group.WEAKER_PROTECTION,
             "a protective attribute is weakened or becomes known only after apply; or `prevent_destroy` is"
                     + " removed; or a resource that exists only to protect another is destroyed",
             "ask: critical if the protection keeps data, keys or secrets, otherwise high",

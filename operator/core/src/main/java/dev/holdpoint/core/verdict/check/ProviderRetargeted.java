@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 final class ProviderRetargeted implements Check {
     static final Rule RULE = new Rule(
             "provider-retargeted",
+            Rule.Group.EXPOSURE,
             "the account, region, project, endpoint or alias of a provider that manages resources changes. This"
                     + " check needs the configuration before and after the change",
             "refuse; ask, critical, if the value is computed from something that changes; ask, high, if another"

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 final class RealityLost implements Check {
     static final Rule RULE = new Rule(
             "reality-lost",
+            Rule.Group.ATTENTION,
             "the refresh finds more resources missing than a plan may destroy (by default more than 5, or at least"
                     + " 2 and more than 20%); or a resource that stores data, keys or secrets is missing and the plan"
                     + " creates it again",

@@ -16,6 +16,7 @@ import java.util.Optional;
 final class ReplaceRequested implements Check {
     static final Rule RULE = new Rule(
             "replace-requested",
+            Rule.Group.ATTENTION,
             "the change names a resource in `spec.replace`",
             "note if the plan replaces or creates it; otherwise refuse. All other rules judge the replacement as usual",
             "A requested replacement shows in no edit of the configuration.");

@@ -12,6 +12,7 @@ import java.util.List;
 final class Scanned implements Check {
     static final Rule RULE = new Rule(
             "scan",
+            Rule.Group.ATTENTION,
             "the static scan of the configuration has a finding; it keeps the scan's own rule name",
             "refuse, ask or note, as the scan decides",
             "The scan checks what a configuration would run or read before anyone has seen its plan.");

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 final class SecretPublished implements Check {
     static final Rule RULE = new Rule(
             "secret-published",
+            Rule.Group.EXPOSURE,
             "a sensitive value is written to a tag, label, name, description, DNS record, repository file or"
                     + " non-sensitive output; or in clear to environment variables, job arguments or a container definition;"
                     + " or to user data (not detectable if the provider stores only its hash)",

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 final class StateForeign implements Check {
     static final Rule RULE = new Rule(
             "state-foreign",
+            Rule.Group.ATTENTION,
             "the plan was made on a state with another lineage or serial than the registered one, or on a state"
                     + " although none is registered; without the plan file this is not checked",
             "refuse",

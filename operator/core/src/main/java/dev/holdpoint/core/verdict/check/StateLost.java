@@ -22,6 +22,7 @@ import java.util.TreeSet;
 final class StateLost implements Check {
     static final Rule RULE = new Rule(
             "state-lost",
+            Rule.Group.ATTENTION,
             "resources in the registered state are missing from the plan's prior state (allowing for moves and for"
                     + " deletions that the refresh found), or the plan has no prior state although the stack has had"
                     + " resources",

@@ -18,6 +18,7 @@ import java.util.Set;
 final class StatefulDestroy implements Check {
     static final Rule RULE = new Rule(
             "stateful-destroy",
+            Rule.Group.ATTENTION,
             "a resource that stores data, keys or secrets is destroyed, replaced or removed from the state, or its"
                     + " deposed object is destroyed; or a resource is moved to an address of another type",
             "refuse. Ask, critical, if the guard was lifted for exactly this address before the change was opened,"

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 final class TypeUnknown implements Check {
     static final Rule RULE = new Rule(
             "type-unknown",
+            Rule.Group.ATTENTION,
             "a resource whose type is not in the catalog is created or updated",
             "note; creating one needs at least tier normal",
             "Unknown resource types get only generic checks.");

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 final class UndeclaredEffect implements Check {
     static final Rule RULE = new Rule(
             "undeclared-effect",
+            Rule.Group.ATTENTION,
             "the plan has effects or counts beyond the change's declared intent; without a declaration, any"
                     + " delete, replace or forget",
             "refuse",

@@ -17,6 +17,7 @@ import java.util.List;
 final class UnprotectAndDestroy implements Check {
     static final Rule RULE = new Rule(
             "unprotect-and-destroy",
+            Rule.Group.ATTENTION,
             "one plan weakens a protection and destroys, replaces or forgets the protected resource, or deletes"
                     + " some of its data. If the link between the two is known only after apply, it is assumed. A firewall"
                     + " or similar that is destroyed together with a stateless resource is exempt",
