@@ -110,7 +110,7 @@ spec:
             description: The observed state of this BreakGlass. Written by Holdpoint.
         type: object
         x-kubernetes-validations:
-        - message: "holdpoint/S1: an exception is immutable; create another one"
+        - message: "holdpoint/S1: a BreakGlass cannot be changed; create another one"
           rule: self.spec == oldSelf.spec
           reason: FieldValueForbidden
         description: An acknowledgement by two people that the admission policies were changed. It expires and can be used once.

@@ -104,7 +104,7 @@ spec:
                       - taken
                       type: object
                       x-kubernetes-validations:
-                      - message: "holdpoint/S1: a copy is made before it is brought back; give both moments as they were"
+                      - message: "holdpoint/S1: a backup cannot be restored before it was taken; correct taken or restored"
                         rule: timestamp(self.taken) <= timestamp(self.restored)
                         reason: FieldValueForbidden
                     dataNotNeeded:
@@ -138,7 +138,7 @@ spec:
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$"
                       type: string
                       x-kubernetes-validations:
-                      - message: "holdpoint/S1: a lift ends on a day of the calendar; give one that is to come"
+                      - message: "holdpoint/S1: a lift's until must be a valid time; give one in the future"
                         rule: timestamp(self).getFullYear() >= 2026
                         reason: FieldValueForbidden
                   required:
@@ -171,7 +171,7 @@ spec:
                 pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                 type: string
                 x-kubernetes-validations:
-                - message: "holdpoint/S1: a guard stays with its stack; for another stack create a guard of another name"
+                - message: "holdpoint/S1: a guard's stack cannot be changed; create another guard for the other stack"
                   rule: self == oldSelf
                   reason: FieldValueForbidden
               types:
@@ -193,7 +193,7 @@ spec:
             - version
             type: object
             x-kubernetes-validations:
-            - message: "holdpoint/S1: a guard names what it covers; give addresses, types or holds"
+            - message: "holdpoint/S1: a guard must say which resources it covers; set addresses, types or holds"
               rule: has(self.addresses) || has(self.types) || has(self.holds)
               reason: FieldValueForbidden
             - rule: self.version == oldSelf.version + 1 || (self.version == oldSelf.version && has(self.addresses) == has(oldSelf.addresses) && (!has(self.addresses) || self.addresses == oldSelf.addresses) && has(self.holds) == has(oldSelf.holds) && (!has(self.holds) || self.holds == oldSelf.holds) && has(self.lifts) == has(oldSelf.lifts) && (!has(self.lifts) || self.lifts == oldSelf.lifts) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason == oldSelf.reason) && has(self.rosterPin) == has(oldSelf.rosterPin) && (!has(self.rosterPin) || self.rosterPin == oldSelf.rosterPin) && self.stack == oldSelf.stack && has(self.types) == has(oldSelf.types) && (!has(self.types) || self.types == oldSelf.types))

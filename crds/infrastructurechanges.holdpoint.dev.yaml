@@ -191,7 +191,7 @@ spec:
                         type: string
                     type: object
                     x-kubernetes-validations:
-                    - message: "holdpoint/F1: this names nothing that was pushed; give ref (a branch under agents/), commit, or both (a commit of that branch)"
+                    - message: "holdpoint/F1: source.git is empty; set ref (a branch under agents/), commit, or both (a commit of that branch)"
                       rule: has(self.ref) || has(self.commit)
                       reason: FieldValueForbidden
                   pullRequest:
@@ -355,7 +355,7 @@ spec:
                 - message: "holdpoint/F1: a change has one source; give exactly one of source.git (a pushed branch), source.files (inline edits) or source.state (an import)"
                   rule: "(has(self.git) ? 1 : 0) + (has(self.files) ? 1 : 0) + (has(self.state) ? 1 : 0) + (has(self.pullRequest) ? 1 : 0) + (has(self.unapplied) ? 1 : 0) + (has(self.reapply) ? 1 : 0) <= 1"
                   reason: FieldValueForbidden
-                - message: "holdpoint/F1: inline edits hold 256 KiB in all; push a branch with the edits and name it in source.git"
+                - message: "holdpoint/F1: inline edits are limited to 256 KiB in total; push a branch with the edits and name it in source.git"
                   rule: "!has(self.files) || self.files.map(f, size(f.?content.orValue('')) + size(f.?contentBase64.orValue(''))).sum() <= 350000"
                   reason: FieldValueForbidden
               stacks:
@@ -1593,22 +1593,22 @@ spec:
         - message: "holdpoint/F1: a change is immutable once created; set spec.withdrawal and create a new one"
           rule: self.spec.title == oldSelf.spec.title && self.spec.reasoning == oldSelf.spec.reasoning && self.spec.stacks == oldSelf.spec.stacks && has(self.spec.baseBranch) == has(oldSelf.spec.baseBranch) && (!has(self.spec.baseBranch) || self.spec.baseBranch == oldSelf.spec.baseBranch) && self.spec.source == oldSelf.spec.source && has(self.spec.replace) == has(oldSelf.spec.replace) && (!has(self.spec.replace) || self.spec.replace == oldSelf.spec.replace) && has(self.spec.targets) == has(oldSelf.spec.targets) && (!has(self.spec.targets) || self.spec.targets == oldSelf.spec.targets) && has(self.spec.refresh) == has(oldSelf.spec.refresh) && (!has(self.spec.refresh) || self.spec.refresh == oldSelf.spec.refresh) && has(self.spec.intent) == has(oldSelf.spec.intent) && (!has(self.spec.intent) || self.spec.intent == oldSelf.spec.intent) && self.spec.requester == oldSelf.spec.requester && has(self.spec.supersedes) == has(oldSelf.spec.supersedes) && (!has(self.spec.supersedes) || self.spec.supersedes == oldSelf.spec.supersedes) && has(self.spec.draft) == has(oldSelf.spec.draft) && (!has(self.spec.draft) || !self.spec.draft || oldSelf.spec.draft) && (!has(oldSelf.spec.withdrawal) || (has(self.spec.withdrawal) && self.spec.withdrawal == oldSelf.spec.withdrawal))
           reason: FieldValueForbidden
-        - message: "holdpoint/F2: this phase does not follow the one before; Holdpoint itself moves a change, see its message"
+        - message: "holdpoint/F2: this phase transition is not allowed; Holdpoint sets the phase, and status.message says what the change waits for"
           rule: "!has(self.status) || !has(self.status.phase) ? (!has(oldSelf.status) || !has(oldSelf.status.phase)) : (!has(oldSelf.status) || !has(oldSelf.status.phase)) ? self.status.phase == 'Pending' : self.status.phase == oldSelf.status.phase || self.status.phase in {'Pending': ['Open', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Open': ['Planning', 'Refused', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Planning': ['AwaitingApproval', 'Reviewed', 'Drafted', 'Refused', 'Failed', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Refused': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Drafted': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Reviewed': ['Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'AwaitingApproval': ['Approved', 'Rejected', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Rejected': ['AwaitingApproval', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Approved': ['Applying', 'Failed', 'Planning', 'Withdrawn', 'Superseded', 'Expired', 'Merged'],'Applying': ['Applied', 'Failed'],'Applied': [], 'Failed': [], 'Withdrawn': [], 'Superseded': [], 'Expired': [], 'Merged': []}[oldSelf.status.phase]"
           reason: FieldValueForbidden
-        - message: "holdpoint/F2: rounds only rise; Holdpoint itself begins the next one"
+        - message: "holdpoint/F2: status.round cannot decrease; Holdpoint starts the next round itself"
           rule: '!has(oldSelf.status) || !has(oldSelf.status.round) || (has(self.status) && has(self.status.round) && self.status.round >= oldSelf.status.round)'
           reason: FieldValueForbidden
-        - message: "holdpoint/F2: what the status says is never taken back; set spec.withdrawal and create a new change"
+        - message: "holdpoint/F2: recorded status fields cannot be removed; set spec.withdrawal and create a new change"
           rule: '!has(oldSelf.status) || (has(self.status) && (!has(oldSelf.status.branch) || has(self.status.branch)) && (!has(oldSelf.status.baseCommit) || (has(self.status.baseCommit) && self.status.baseCommit == oldSelf.status.baseCommit)) && (!has(oldSelf.status.plan) || has(self.status.plan)) && (!has(oldSelf.status.approval) || has(self.status.approval)) && (!has(oldSelf.status.order) || has(self.status.order)) && (!has(oldSelf.status.outcome) || has(self.status.outcome)))'
           reason: FieldValueForbidden
         - message: "holdpoint/F3: the approval is not for this plan, head and round, or has too few distinct, unbarred approvers; people approve by signed tags in Git (APPROVE.txt on the change's branch)"
           rule: "!has(self.status) || !has(self.status.phase) || !(self.status.phase in ['Approved', 'Applying', 'Applied']) || (has(self.status.plan) && has(self.status.approval) && !(has(self.spec.draft) && self.spec.draft) && has(self.status.plan.digest) && has(self.status.plan.head) && has(self.status.plan.barred) && has(self.status.approval.planDigest) && has(self.status.approval.head) && has(self.status.approval.round) && has(self.status.approval.required) && has(self.status.approval.approvers) && has(self.status.approval.order) && self.status.approval.planDigest == self.status.plan.digest && self.status.approval.head == self.status.plan.head && self.status.approval.round == self.status.round && self.status.plan.round == self.status.round && size(self.status.approval.approvers) >= self.status.approval.required && self.status.approval.approvers.all(a, self.status.approval.approvers.exists_one(b, b == a) && !(a in self.status.plan.barred)))"
           reason: FieldValueForbidden
-        - message: "holdpoint/F4: a plan never changes within a round; set spec.withdrawal and create a new change"
+        - message: "holdpoint/F4: a round's plan cannot be changed; set spec.withdrawal and create a new change"
           rule: '!has(oldSelf.status) || !has(oldSelf.status.plan) || !has(self.status) || !has(self.status.plan) || self.status.plan == oldSelf.status.plan || self.status.plan.round > oldSelf.status.plan.round || (has(self.spec.draft) && has(oldSelf.status.draft) && oldSelf.status.phase == ''Planning'' && self.status.plan.round == oldSelf.status.plan.round && self.status.plan.digest == oldSelf.status.plan.digest)'
           reason: FieldValueForbidden
-        - message: "holdpoint/F4: an approval never changes within a round; withdraw the change if it must not be applied"
+        - message: "holdpoint/F4: a round's approval cannot be changed; withdraw the change if it must not be applied"
           rule: '!has(oldSelf.status) || !has(oldSelf.status.approval) || !has(self.status) || !has(self.status.approval) || self.status.approval == oldSelf.status.approval || self.status.approval.round > oldSelf.status.approval.round'
           reason: FieldValueForbidden
         description: "A proposed edit to one or more stacks. Holdpoint plans it, collects approvals and applies the approved plan."

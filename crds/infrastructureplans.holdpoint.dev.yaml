@@ -148,7 +148,7 @@ spec:
             description: Not used.
         type: object
         x-kubernetes-validations:
-        - message: "holdpoint/S2: a plan never changes; open a change, which brings its own"
+        - message: "holdpoint/S2: a plan cannot be changed; propose a change to get a new one"
           rule: self.spec == oldSelf.spec
           reason: FieldValueForbidden
         description: "An immutable record of one plan and its digest. Written by Holdpoint, which stores the plan file in Secrets."

@@ -180,7 +180,7 @@ spec:
                     pattern: "^\\d{4}-\\d{2}-\\d{2}$"
                     type: string
                     x-kubernetes-validations:
-                    - message: "holdpoint/S1: a stack is disposable until a day of the calendar; give one that is to come"
+                    - message: "holdpoint/S1: disposable.until must be a valid date; give one in the future"
                       rule: timestamp(self + 'T00:00:00Z').getFullYear() >= 2026
                       reason: FieldValueForbidden
                 required:
@@ -904,7 +904,7 @@ spec:
             - version
             type: object
             x-kubernetes-validations:
-            - message: "holdpoint/S1: production is never disposable; take the mark off, or say which other stage this is"
+            - message: "holdpoint/S1: a production stack cannot be disposable; remove disposable, or set another stage"
               rule: '!has(self.disposable) || self.stage != ''Production'''
               reason: FieldValueForbidden
             - message: "holdpoint/S1: moduleDownloads needs capabilities, so that a person allows each new module source; add capabilities"

@@ -39,7 +39,7 @@ spec:
               && oldObject.spec.requester == request.userInfo.username
               && (has(object.spec.withdrawal)
                     || (dyn(oldObject).spec.?draft.orValue(false) && !dyn(object).spec.?draft.orValue(true)))))
-      message: "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own or mark them ready, nothing else. Put what you want done into a change: people review its plan, and Holdpoint applies it. Importing state is for people."
+      message: "holdpoint/A1: An agent may only create an InfrastructureChange, and withdraw its own or mark it ready. Propose this as a change, which people review and Holdpoint applies. Only a person may import a state."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -35,7 +35,7 @@ spec:
         scope: '*'
   validations:
     - expression: has(request.name) && request.name != ''
-      message: "holdpoint/D1: what protects is deleted one by one and by name; deletecollection is refused"
+      message: "holdpoint/D1: Protected objects cannot be deleted as a collection. Delete each one by name."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -42,7 +42,7 @@ spec:
       expression: "object.metadata.?annotations['holdpoint.dev/delete-confirmed-by'].orValue('')"
   validations:
     - expression: "variables.after == variables.before || variables.after == '' || (variables.after == variables.mark + request.userInfo.username && (has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && !oldObject.?status.?lock.hasValue())"
-      message: "holdpoint/D3: holdpoint.dev/delete-confirmed-by names its own writer only, a person of the group holdpoint-breakglass; write <metadata.generation>:<your own user name>, on a StackState <status.fence>:<your own user name>, while no run holds its lock"
+      message: "holdpoint/D3: Only a member of the group holdpoint-breakglass may set holdpoint.dev/delete-confirmed-by, and only in their own name. Set it to <metadata.generation>:<your own user name>. For a StackState, use status.fence as the number, and wait until it is unlocked."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

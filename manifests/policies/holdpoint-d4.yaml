@@ -35,7 +35,7 @@ spec:
         scope: '*'
   validations:
     - expression: "size(object.metadata.?ownerReferences.orValue([])) == 0"
-      message: "holdpoint/D4: what protects has no ownerReferences: the garbage collector follows them; leave them out"
+      message: "holdpoint/D4: A protected object cannot have ownerReferences, because garbage collection would delete it. Remove them."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -35,10 +35,10 @@ spec:
         scope: '*'
   validations:
     - expression: "size(object.metadata.?ownerReferences.orValue([])) == 0"
-      message: "holdpoint/D6: what protects has no ownerReferences: the garbage collector follows them; leave them out"
+      message: "holdpoint/D6: A protected object cannot have ownerReferences, because garbage collection would delete it. Remove them."
       reason: Forbidden
     - expression: "object.metadata.?annotations['holdpoint.dev/delete-confirmed-by'].orValue('') == ''"
-      message: "holdpoint/D6: holdpoint.dev/delete-confirmed-by is written onto an existing object, by a person; create it without"
+      message: "holdpoint/D6: A new object cannot have the annotation holdpoint.dev/delete-confirmed-by, which confirms a deletion. Create the object without it."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -38,10 +38,10 @@ spec:
       expression: oldObject != null && oldObject.metadata.name.startsWith('holdpoint-') || object != null && object.metadata.?name.orValue('').startsWith('holdpoint-') || (object == null && oldObject == null)
   validations:
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/G1: the rules of Holdpoint are never deleted; the installer may change them"
+      message: "holdpoint/G1: Holdpoint's admission policies cannot be deleted. The installer may update them. To remove Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || (request.userInfo.username in ['${installer}']) || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
-      message: "holdpoint/G1: the rules of Holdpoint are written by the installer alone, and so is what bears their name, since nobody may delete it; have it install what you want changed, or take another name"
+      message: "holdpoint/G1: Only the installer may create or update admission policies and webhook configurations whose names start with holdpoint-. Ask the installer, or choose another name."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -38,7 +38,7 @@ spec:
       expression: (object != null && object.metadata.name == 'holdpoint-canary') || (oldObject != null && oldObject.metadata.name == 'holdpoint-canary')
   validations:
     - expression: "(request.operation != 'DELETE' && (request.userInfo.username == 'system:serviceaccount:holdpoint-system:canary' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())) || ((request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k]))) && object.metadata.?managedFields == oldObject.metadata.?managedFields)"
-      message: "holdpoint/G4: what the canary saw is written by the canary alone; `holdpoint doctor` says what to do"
+      message: "holdpoint/G4: Only the canary may write the Lease holdpoint-canary, and nobody may delete it. If it reports a problem, run `holdpoint doctor`."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

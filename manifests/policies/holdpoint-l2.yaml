@@ -46,13 +46,13 @@ spec:
       expression: "(has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && variables.said.startsWith(string(oldObject.?status.?fence.orValue(0)) + ':') && variables.said != string(oldObject.?status.?fence.orValue(0)) + ':' + request.userInfo.username && !object.?status.?lock.hasValue() && object.?status.?fence == oldObject.?status.?fence && object.?status.?lastOrder == oldObject.?status.?lastOrder && object.?status.?lineage == oldObject.?status.?lineage && object.?status.?current == oldObject.?status.?current && object.?status.?established == oldObject.?status.?established && object.?status.?unmerged == oldObject.?status.?unmerged && object.?status.?ledger == oldObject.?status.?ledger"
   validations:
     - expression: variables.apply || variables.tidies || variables.unlocks || variables.recovers
-      message: "holdpoint/L2: lock and state are written by the apply pod that holds the lock, under its stack's own account; the attestor may only clear the holder, clear unmerged and raise the ledger head. To free a lock by force takes two people of the group holdpoint-breakglass: one annotates this object with holdpoint.dev/unlock-confirmed-by=<fence>:<their own user name>, another one clears status.lock"
+      message: "holdpoint/L2: Only the apply pod that holds the lock may update a stack's lock and state. Freeing a lock by force requires two people of the group holdpoint-breakglass: see `holdpoint state unlock --help`. By hand, one annotates this object with holdpoint.dev/unlock-confirmed-by=<fence>:<their own user name>, and the other clears status.lock."
       reason: Forbidden
     - expression: variables.attestor || object.?status.?ledger == oldObject.?status.?ledger
-      message: "holdpoint/L2: the ledger head is raised by the attestor alone; it follows the branch holdpoint-ledger"
+      message: "holdpoint/L2: Only the attestor may update status.ledger, which follows the branch holdpoint-ledger. Leave that field unchanged."
       reason: Forbidden
     - expression: variables.attestor || object.?status.?recovery == oldObject.?status.?recovery
-      message: "holdpoint/L2: only the attestor sets status.recovery, from a signed takeover; see docs/operate/disaster-recovery.md"
+      message: "holdpoint/L2: Only the attestor may set status.recovery, from a signed takeover. To recover a stack, see docs/operate/disaster-recovery.md."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

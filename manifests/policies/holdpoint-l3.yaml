@@ -32,7 +32,7 @@ spec:
       expression: "object.metadata.?annotations['holdpoint.dev/unlock-confirmed-by'].orValue('')"
   validations:
     - expression: "variables.said == '' || (oldObject != null && variables.said == oldObject.metadata.?annotations['holdpoint.dev/unlock-confirmed-by'].orValue('')) || (oldObject != null && (has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && oldObject.?status.?lock.hasValue() && variables.said == string(oldObject.?status.?fence.orValue(0)) + ':' + request.userInfo.username)"
-      message: "holdpoint/L3: holdpoint.dev/unlock-confirmed-by is <fence>:<your own user name>, written by a person of the group holdpoint-breakglass while the lock is held; the fence is status.fence"
+      message: "holdpoint/L3: Only a member of the group holdpoint-breakglass may set holdpoint.dev/unlock-confirmed-by, and only while the stack is locked. Set it to <status.fence>:<your own user name>."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

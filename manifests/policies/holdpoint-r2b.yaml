@@ -64,10 +64,10 @@ spec:
       expression: "variables.was.?status.?phase.orValue('') in ['Succeeded', 'Failed']"
   validations:
     - expression: request.operation == 'UPDATE' || !variables.hurries || variables.ended || variables.attestor || variables.kubernetes
-      message: "holdpoint/R2B: an apply is running in this pod, and deleting it could leave resources that are in no state. To end the apply, comment `/holdpoint stop` on its pull request, or see `holdpoint stop --help`"
+      message: "holdpoint/R2B: An apply is running in this pod, and deleting it could leave resources that are in no state. To end the apply, comment `/holdpoint stop` on its pull request, or see `holdpoint stop --help`."
       reason: Forbidden
     - expression: request.operation != 'UPDATE' || variables.kubernetes || (variables.now.?status.?phase == variables.was.?status.?phase && variables.now.?status.?containerStatuses == variables.was.?status.?containerStatuses && variables.now.?status.?initContainerStatuses == variables.was.?status.?initContainerStatuses)
-      message: "holdpoint/R2B: how an apply's pod fares is said by its node; look at the node"
+      message: "holdpoint/R2B: Only the node and Kubernetes controllers may update the status of an apply's pod. If the pod is stuck, check its node."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

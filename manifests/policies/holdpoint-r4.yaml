@@ -91,20 +91,20 @@ spec:
       expression: "variables.spec.?serviceAccountName.orValue('') == 'controller' ? 'operator' : variables.spec.?serviceAccountName.orValue('')"
   validations:
     - expression: "!(variables.kind in ['deployments', 'cronjobs']) || variables.same || (request.userInfo.username in ['${installer}'])"
-      message: "holdpoint/R4: what runs in holdpoint-system is installed, changed and restarted by the installer alone; have it install what you want changed"
+      message: "holdpoint/R4: Only the installer may create, change, scale or restart workloads in holdpoint-system. Ask the installer to make this change."
       reason: Forbidden
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/R4: what runs in holdpoint-system is not deleted, not by the installer either; have it scale it to 0 (kubectl scale), or see docs/install/uninstall.md"
+      message: "holdpoint/R4: Deployments in holdpoint-system cannot be deleted, even by the installer. The installer can stop one with `kubectl scale --replicas=0`. To remove Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
     - expression: "variables.kind in ['deployments', 'cronjobs'] || variables.same || variables.made"
-      message: "holdpoint/R4: pods in holdpoint-system are made by Kubernetes from what the installer installed, and never change: whoever runs one there is the attestor; run yours in another namespace"
+      message: "holdpoint/R4: Only Kubernetes may create or change pods and their controllers in holdpoint-system, because a pod there could act as the attestor. Run your workload in another namespace."
       reason: Forbidden
     - expression: |-
         !has(variables.spec.initContainers) && variables.containers.all(c, c.image in ['${image}']       && c.?args.orValue([]) == [c.name == 'provider-cache' ? 'provider-cache' : string(variables.program)]
         && !has(c.command) && !has(c.workingDir) && !has(c.lifecycle)
         && !c.?livenessProbe.?exec.hasValue() && !c.?readinessProbe.?exec.hasValue()
         && !c.?startupProbe.?exec.hasValue())
-      message: "holdpoint/R4: pods in holdpoint-system have the installed image, by digest, and the program of their account; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system must run the installed image, by digest, with their service account's program and no init containers, hooks or exec probes. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !has(c.envFrom) && c.?env.orValue([]).all(e, e.name in ['POD_IP', 'POD_NAME'] || (e.name in {'AWS_ROLE_ARN': '^arn:aws[a-z-]*:iam::[0-9]+:role/[A-Za-z0-9+=,.@_/-]+$',
@@ -128,7 +128,7 @@ spec:
          'AZURE_FEDERATED_TOKEN_FILE': '^/var/run/secrets/azure/tokens/azure-identity-token$',
          'AZURE_AUTHORITY_HOST':
            '^https://login[.](microsoftonline[.](com|us)|partner[.]microsoftonline[.]cn|chinacloudapi[.]cn)/?$'}[e.name])) || (!has(e.valueFrom) && (e.name == 'HOLDPOINT_EXTRA_CAS' || e.name + '=' + e.?value.orValue('') in ['${outbound}'])) || (!has(e.valueFrom) && (e.name in ['HOLDPOINT_IMAGE_PULL_POLICY', 'HOLDPOINT_STANDBY_STACKS', 'HOLDPOINT_CUSTODY_MEGABYTES', 'HOLDPOINT_CONCURRENT_PLANS', 'HOLDPOINT_FINISHED_CHANGE_DAYS', 'HOLDPOINT_LOG_LEVEL', 'HOLDPOINT_LOG_FORMAT', 'HOLDPOINT_RUN_PODS', 'MALLOC_ARENA_MAX'] || (e.name == 'HOLDPOINT_IMAGE' && e.?value.orValue('') == c.image) || (e.name == 'HOLDPOINT_KEYS' && e.?value.orValue('') == '${keys}') || (e.name == 'HOLDPOINT_STATES_KEY' && e.?value.orValue('') == '${statesKey}') || (e.name == 'HOLDPOINT_ROSTER_PIN' && e.?value.orValue('') == '${rosterPin}') || (e.name == 'JDK_JAVA_OPTIONS' && e.?value.orValue('-').matches('^(-XX:TieredStopAtLevel=1|-Xm[nxs][0-9]+[mg]| )*$'))))))
-      message: "holdpoint/R4: pods in holdpoint-system have the installed environment; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system cannot have extra environment variables, or values other than the installed ones. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.spec.?volumes.orValue([]).all(v, v.name in ['tmp', 'provider-cache', 'no-token'] ? has(v.emptyDir)
@@ -141,7 +141,7 @@ spec:
             in [['kube-root-ca.crt', 'ca.crt'], ['openshift-service-ca.crt', 'service-ca.crt']])
           : has(s.downwardAPI) && s.downwardAPI.?items.orValue([]).all(i,
             i.?fieldRef.?fieldPath.orValue('') == 'metadata.namespace')) : s.?serviceAccountToken.?audience.orValue('').matches('^(sts[.]amazonaws[.]com([.]cn)?|pods[.]eks[.]amazonaws[.]com|api://AzureADTokenExchange|(https:)?//iam[.]googleapis[.]com/[A-Za-z0-9._/-]+)$')))
-      message: "holdpoint/R4: pods in holdpoint-system have memory, their own credentials and tokens for the API server and their cloud for files; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system can have only Holdpoint's emptyDir volumes, their own Secrets, and tokens for the API server and the cloud. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name == 'provider-cache' || c.?volumeMounts.orValue([]).all(m, !has(m.subPath)
@@ -150,18 +150,18 @@ spec:
               'signing': '/etc/holdpoint/signing'}[m.name]
             : m.name.startsWith('kube-api-access-') ? m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount'
             : (m.mountPath.startsWith('/var/run/secrets/') && !m.mountPath.contains('..')))))
-      message: "holdpoint/R4: pods in holdpoint-system have each file in its place, and none over the program; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system must mount their volumes at the standard paths, without subPath. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name != 'provider-cache' || c.?volumeMounts.orValue([]).all(m,
           !has(m.subPath) && !has(m.subPathExpr) && [m.name, m.mountPath] in [['provider-cache', '/tmp'],
             ['no-token', '/var/run/secrets/kubernetes.io/serviceaccount']]))
-      message: "holdpoint/R4: pods in holdpoint-system have no key and no token in the container provider-cache; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system cannot mount a key or a token in the container provider-cache. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         !has(variables.spec.nodeName) && !has(variables.spec.hostAliases) && !has(variables.spec.dnsConfig)
           && !variables.spec.?shareProcessNamespace.orValue(false)
-      message: "holdpoint/R4: pods in holdpoint-system have a node from the scheduler, addresses from the cluster, and processes of their own; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system cannot set nodeName, hostAliases, dnsConfig or shareProcessNamespace. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -37,7 +37,7 @@ spec:
         scope: '*'
   validations:
     - expression: "request.userInfo.username in ['system:kube-scheduler', 'eks:fargate-scheduler'] || (request.userInfo.username in ['${scheduler}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))"
-      message: "holdpoint/R4B: pods of Holdpoint are placed by the scheduler alone: their node gets their tokens; delete it if it must go elsewhere, or name the scheduler in `schedulers`"
+      message: "holdpoint/R4B: Only the scheduler may bind Holdpoint's pods to a node, because that node gets their tokens. If this user is a scheduler, add it to the chart value `schedulers`."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

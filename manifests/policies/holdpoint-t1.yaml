@@ -44,13 +44,13 @@ spec:
       expression: "request.namespace in ['holdpoint-system', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply']"
   validations:
     - expression: "!variables.ours || ((request.userInfo.username.startsWith('system:node:') && has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'system:nodes')) && object.spec.?boundObjectRef.?kind.orValue('') == 'Pod' && object.spec.?boundObjectRef.?uid.orValue('') != '')"
-      message: "holdpoint/T1: tokens of Holdpoint's accounts are asked for by kubelets only, and bound to their pods; use an account of your own"
+      message: "holdpoint/T1: Only a kubelet may request a token for one of Holdpoint's service accounts, bound to a pod. Use another service account."
       reason: Forbidden
     - expression: "request.namespace != 'holdpoint-agents' || (request.userInfo.username in ['${installer}'])"
-      message: "holdpoint/T1: tokens of agents are given out by the installer alone: whoever holds one asks in the agent's name; have it give you one"
+      message: "holdpoint/T1: Only the installer may request an agent's token, because its holder can propose changes as that agent. Ask the installer to run `holdpoint agent kubeconfig`."
       reason: Forbidden
     - expression: "request.namespace != 'kube-system' || request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))"
-      message: "holdpoint/T1: Holdpoint's rules take the word of this controller of Kubernetes; its tokens are for the controller manager alone; use an account of your own, or name the controller manager in `controllerManagers`"
+      message: "holdpoint/T1: Only the controller manager may request a token for this built-in controller, which Holdpoint's admission policies trust. Use another service account. If this user is the controller manager, add it to the chart value `controllerManagers`."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -101,7 +101,7 @@ spec:
                   - until
                   type: object
                   x-kubernetes-validations:
-                  - message: "holdpoint/S1: a freeze ends after it begins; give an until that is later than from"
+                  - message: "holdpoint/S1: a freeze must end after it begins; set until to a time later than from"
                     rule: timestamp(self.from) < timestamp(self.until)
                     reason: FieldValueForbidden
                 maxItems: 16
@@ -295,7 +295,7 @@ spec:
                       minItems: 1
                       type: array
                       x-kubernetes-validations:
-                      - message: "holdpoint/S1: an auto-approval rule names each type in full; write them out, without *"
+                      - message: "holdpoint/S1: an auto-approval rule cannot use wildcards in types; list each type in full, without *"
                         rule: "self.all(type, type.matches('^[a-z][a-z0-9_]*$'))"
                         reason: FieldValueForbidden
                       x-kubernetes-list-type: atomic
@@ -305,7 +305,7 @@ spec:
                       pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$"
                       type: string
                       x-kubernetes-validations:
-                      - message: "holdpoint/S1: an auto-approval rule ends on a day of the calendar; give one that is to come"
+                      - message: "holdpoint/S1: an auto-approval rule's until must be a valid time; give one in the future"
                         rule: timestamp(self).getFullYear() >= 2026
                         reason: FieldValueForbidden
                     uses:
@@ -322,14 +322,14 @@ spec:
                   - uses
                   type: object
                   x-kubernetes-validations:
-                  - message: "holdpoint/S1: attributes say what an Update may change; give them with that effect and only then"
+                  - message: "holdpoint/S1: an auto-approval rule needs attributes with the effect Update, and cannot have them without it; set both or neither"
                     rule: "self.effects.exists(e, e == 'Update') == has(self.attributes)"
                     reason: FieldValueForbidden
                 maxItems: 16
                 minItems: 1
                 type: array
                 x-kubernetes-validations:
-                - message: "holdpoint/S1: two auto-approval rules have one name; give each its own"
+                - message: "holdpoint/S1: two auto-approval rules have the same name; rename one"
                   rule: "self.all(one, self.exists_one(other, other.name == one.name))"
                   reason: FieldValueForbidden
                 x-kubernetes-list-type: atomic
@@ -433,7 +433,7 @@ spec:
                       pattern: "^[A-Z][A-Za-z0-9_+/-]*$"
                       type: string
                       x-kubernetes-validations:
-                      - message: "holdpoint/S1: no clock shows the time of this zone; give one as Europe/Berlin, UTC or UTC+2"
+                      - message: "holdpoint/S1: this time zone is unknown; use a name such as Europe/Berlin, UTC or UTC+2"
                         rule: "self.matches('^(Z|(UTC|GMT|UT)([+-](0?[0-9]|1[0-8]))?)$') || timestamp('2026-01-01T00:00:00Z').getHours(self) >= 0"
                         reason: FieldValueForbidden
                   required:

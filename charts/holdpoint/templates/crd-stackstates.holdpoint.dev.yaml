@@ -194,28 +194,28 @@ spec:
             description: The observed state of this StackState. Written by Holdpoint.
         type: object
         x-kubernetes-validations:
-        - message: "holdpoint/S1: whose state this is never changes; another stack has a state of its own"
+        - message: "holdpoint/S1: the spec of a StackState cannot be changed; each stack needs its own StackState"
           rule: self.spec == oldSelf.spec
           reason: FieldValueForbidden
-        - message: "holdpoint/L1: taking the lock raises fence by one and order by a million at most in the same write, and needs unmerged to be empty; apply runs take it: open a change"
+        - message: "holdpoint/L1: taking the lock must raise fence by one and the order by at most a million, and unmerged must be empty; propose a change, and its apply takes the lock"
           rule: "!(has(self.status) && has(self.status.lock)) || (has(oldSelf.status) && has(oldSelf.status.lock)) || ((has(self.status) && has(self.status.fence) ? self.status.fence : 0) == ((has(oldSelf.status) && has(oldSelf.status.fence)) ? oldSelf.status.fence : 0) + 1 && self.status.lock.fence == self.status.fence && (has(self.status) && has(self.status.lastOrder) ? self.status.lastOrder : 0) > ((has(oldSelf.status) && has(oldSelf.status.lastOrder)) ? oldSelf.status.lastOrder : 0) && (has(self.status) && has(self.status.lastOrder) ? self.status.lastOrder : 0) - ((has(oldSelf.status) && has(oldSelf.status.lastOrder)) ? oldSelf.status.lastOrder : 0) <= 1000000 && self.status.lock.order == self.status.lastOrder && !has(self.status.unmerged))"
           reason: FieldValueForbidden
-        - message: "holdpoint/L1: a held lock never changes its holder; wait for its end, or free it by two people (docs/operate/two-person-operations.md)"
+        - message: "holdpoint/L1: a lock cannot pass to another holder; wait for the apply to end, or have two people free the lock (docs/operate/two-person-operations.md)"
           rule: '!(has(self.status) && has(self.status.lock)) || !(has(oldSelf.status) && has(oldSelf.status.lock)) || self.status.lock == oldSelf.status.lock'
           reason: FieldValueForbidden
-        - message: "holdpoint/L1: fence and order rise only by taking the lock; apply runs take it: open a change"
+        - message: "holdpoint/L1: fence and order can change only when the lock is taken; propose a change, and its apply takes the lock"
           rule: "((has(self.status) && has(self.status.lock)) && !(has(oldSelf.status) && has(oldSelf.status.lock))) || ((has(self.status) && has(self.status.fence) ? self.status.fence : 0) == ((has(oldSelf.status) && has(oldSelf.status.fence)) ? oldSelf.status.fence : 0) && (has(self.status) && has(self.status.lastOrder) ? self.status.lastOrder : 0) == ((has(oldSelf.status) && has(oldSelf.status.lastOrder)) ? oldSelf.status.lastOrder : 0))"
           reason: FieldValueForbidden
-        - message: "holdpoint/L1: the state changes only under the lock, with its fence and a serial that rises by a million at most; apply runs write it: open a change"
+        - message: "holdpoint/L1: the state can change only under the lock, with its fence and a serial that rises by at most a million; propose a change, and its apply stores the state"
           rule: "((has(self.status) && has(self.status.current)) == (has(oldSelf.status) && has(oldSelf.status.current)) && (!(has(self.status) && has(self.status.current)) || self.status.current == oldSelf.status.current)) || ((has(self.status) && has(self.status.current)) && (has(self.status) && has(self.status.lock)) && (has(oldSelf.status) && has(oldSelf.status.lock)) && self.status.current.fence == self.status.lock.fence && ((has(oldSelf.status) && has(oldSelf.status.current)) ? self.status.current.serial > oldSelf.status.current.serial && self.status.current.serial - oldSelf.status.current.serial <= 1000000 : self.status.current.serial <= 1000000))"
           reason: FieldValueForbidden
-        - message: "holdpoint/L1: a lineage is set once and never changes; another state belongs to another stack"
+        - message: "holdpoint/L1: a state's lineage cannot be changed; import a different state into a new stack"
           rule: (!(has(oldSelf.status) && has(oldSelf.status.lineage)) || (has(self.status) && has(self.status.lineage) && self.status.lineage == oldSelf.status.lineage)) && (!(has(self.status) && has(self.status.current)) || (has(self.status.lineage) && self.status.current.lineage == self.status.lineage))
           reason: FieldValueForbidden
-        - message: "holdpoint/L1: an order is marked unmerged by its holder when it gives the lock back; the attestor clears that when the change is merged"
+        - message: "holdpoint/L1: only the lock's holder may set unmerged, when it releases the lock; the attestor clears it once the change is merged"
           rule: '!(has(self.status) && has(self.status.unmerged)) || ((has(oldSelf.status) && has(oldSelf.status.unmerged)) && self.status.unmerged == oldSelf.status.unmerged) || ((has(oldSelf.status) && has(oldSelf.status.lock)) && !(has(self.status) && has(self.status.lock)) && self.status.unmerged == oldSelf.status.lock.order)'
           reason: FieldValueForbidden
-        - message: "holdpoint/L1: the ledger head only rises; put the ledger's branch back instead (holdpoint verify)"
+        - message: "holdpoint/L1: the ledger head cannot move backwards; restore the branch holdpoint-ledger, and check it with holdpoint verify"
           rule: '!(has(oldSelf.status) && has(oldSelf.status.ledger)) || (has(self.status) && has(self.status.ledger) && (self.status.ledger == oldSelf.status.ledger || self.status.ledger.number > oldSelf.status.ledger.number))'
           reason: FieldValueForbidden
         description: The state versions and the lock of one stack. Written by Holdpoint.

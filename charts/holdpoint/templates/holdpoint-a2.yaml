@@ -48,30 +48,30 @@ spec:
         request.operation != 'CREATE'
           || object.spec.requester == request.userInfo.username
           || (variables.controller && object.spec.requester.matches('^forge:.+:[^:]+$'))
-      message: "holdpoint/A2: spec.requester must be your own user name, as `kubectl auth whoami` prints it; write that one"
+      message: "holdpoint/A2: spec.requester must be your own user name. Use the name that `kubectl auth whoami` prints."
       reason: Forbidden
     - expression: request.operation != 'CREATE' || variables.controller || !object.spec.requester.startsWith('forge:')
-      message: "holdpoint/A2: requesters of the form forge:… are for pushed branches, written by the controller; leave the field to it"
+      message: "holdpoint/A2: Only the operator may name a requester that starts with forge:. Set spec.requester to your own user name."
       reason: Forbidden
     - expression: request.operation != 'CREATE' || variables.controller || !(variables.pullRequest || variables.unapplied)
-      message: "holdpoint/A2: only Holdpoint creates changes with source.pullRequest or source.unapplied; use source.git or source.files"
+      message: "holdpoint/A2: Only the operator may create a change with source.pullRequest or source.unapplied. Use source.git or source.files."
       reason: Forbidden
     - expression: |-
         request.operation != 'CREATE' || !variables.controller
           || (object.spec.requester.startsWith('forge:') ? variables.pullRequest : variables.unapplied)
-      message: "holdpoint/A2: the controller creates a change only for a pull request, in its author's name, or for unapplied commits, in its own; create other changes as an agent"
+      message: "holdpoint/A2: The operator may create a change only for a pull request, in its author's name, or for unapplied commits, in its own. Create other changes as an agent."
       reason: Forbidden
     - expression: |-
         request.operation != 'UPDATE' || !variables.controller
           || ((variables.pullRequest || variables.unapplied) && has(object.spec.withdrawal))
         || (variables.pullRequest && oldObject.spec.?draft.orValue(false) && !object.spec.?draft.orValue(true))
-      message: "holdpoint/A2: the controller updates a change only to withdraw one that it created, or to mark it ready; ask the requester to set spec.withdrawal"
+      message: "holdpoint/A2: The operator may only withdraw a change that it created, or mark it ready. Ask the requester to set spec.withdrawal."
       reason: Forbidden
     - expression: "variables.controller || (size(object.metadata.?ownerReferences.orValue([])) == 0 && size(object.metadata.?finalizers.orValue([])) == 0)"
-      message: "holdpoint/A2: a change has no ownerReferences and no finalizers; leave them out"
+      message: "holdpoint/A2: A change cannot have ownerReferences or finalizers. Remove them."
       reason: Forbidden
     - expression: variables.controller || !variables.reserved
-      message: "holdpoint/A2: annotations and labels of holdpoint.dev/ are reserved; leave them out"
+      message: "holdpoint/A2: Annotations and labels that start with holdpoint.dev/ are reserved. Use another prefix."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -37,7 +37,7 @@ spec:
       expression: "object.metadata.?annotations['holdpoint.dev/confirmed-by'].orValue('')"
   validations:
     - expression: "variables.after == variables.before || (request.operation == 'UPDATE' && (has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && variables.after == request.userInfo.username && object.spec.requester != request.userInfo.username)"
-      message: "holdpoint/B1: holdpoint.dev/confirmed-by names its own writer, a second person of the group holdpoint-breakglass: not who made the exception; ask another one"
+      message: "holdpoint/B1: Only a second member of the group holdpoint-breakglass may confirm a BreakGlass. Ask someone other than its requester to set holdpoint.dev/confirmed-by to their own user name."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

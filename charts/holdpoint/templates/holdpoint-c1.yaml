@@ -58,7 +58,7 @@ spec:
         scope: '*'
   validations:
     - expression: "false"
-      message: "holdpoint/C1: nobody steps into Holdpoint's pods; read their logs (kubectl logs)"
+      message: "holdpoint/C1: Interactive access to Holdpoint's pods is denied, as are proxying and resizing. Use `kubectl logs`, or `holdpoint logs` for a change."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

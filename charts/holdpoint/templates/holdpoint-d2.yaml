@@ -45,7 +45,7 @@ spec:
       expression: "request.resource.resource == 'infrastructureplans' && (request.userInfo.username == 'system:serviceaccount:holdpoint-system:retention' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())"
   validations:
     - expression: "variables.plan || oldObject.metadata.?deletionTimestamp.hasValue() || ((has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && variables.confirmed != '' && variables.confirmed.startsWith(variables.mark) && variables.confirmed != variables.mark + request.userInfo.username)"
-      message: "holdpoint/D2: deleting this takes two people of the group holdpoint-breakglass: one annotates it with holdpoint.dev/delete-confirmed-by=<metadata.generation>:<their own user name>, for a StackState <status.fence>:<their own user name>, another one deletes it; what was edited or applied since is confirmed anew"
+      message: "holdpoint/D2: Deleting this object requires two people of the group holdpoint-breakglass. One annotates it with holdpoint.dev/delete-confirmed-by=<metadata.generation>:<their own user name>, and the other deletes it. For a StackState, use status.fence as the number. After an edit or an apply, annotate it again."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

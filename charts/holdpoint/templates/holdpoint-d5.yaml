@@ -43,7 +43,7 @@ spec:
       expression: "oldObject.metadata.?finalizers.orValue([]).filter(f, f.startsWith('holdpoint.dev/')).all(f, f in object.metadata.?finalizers.orValue([]))"
   validations:
     - expression: variables.kept || variables.controller
-      message: "holdpoint/D5: finalizers of holdpoint.dev/ are taken off by the controller alone, when it has tidied up; wait for it"
+      message: "holdpoint/D5: Only the operator may remove a holdpoint.dev/ finalizer. Wait until it has finished its cleanup."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -31,10 +31,10 @@ spec:
         scope: '*'
   validations:
     - expression: "!(oldObject.?status.?phase.orValue('') in ['Approved', 'Applying']) && (oldObject.?status.?phase.orValue('') != 'Applied' || oldObject.?status.?outcome.?merged.orValue('') != '' || ((oldObject.?spec.?targets.hasValue() || oldObject.?spec.?refresh.orValue('') == 'Only') && oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'Recorded' && c.status == 'True')))"
-      message: "holdpoint/D8: this change is Approved or Applying, or Applied and not merged yet: its stack would wait for it for ever. Withdraw it (spec.withdrawal) or wait for its end; an applied one that cannot be merged is merged by hand"
+      message: "holdpoint/D8: A change cannot be deleted while it is Approved, Applying, or Applied and not merged, because its stack would stay blocked. Withdraw it with `holdpoint cancel`, or wait until it ends. If it is applied and cannot be merged, merge it by hand."
       reason: Forbidden
     - expression: "!((request.userInfo.username == 'system:serviceaccount:holdpoint-system:retention' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())) || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'Recorded' && c.status == 'True')"
-      message: "holdpoint/D8: retention deletes a change only after the ledger has its end; wait for the condition Recorded"
+      message: "holdpoint/D8: Retention cannot delete a change before the ledger has recorded its end. Wait for the condition Recorded."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -56,10 +56,10 @@ spec:
       expression: has(request.subResource) && request.subResource == 'status'
   validations:
     - expression: request.operation != 'DELETE' || (variables.server && !variables.kind)
-      message: "holdpoint/G3: the kinds of Holdpoint are never deleted: all stacks, locks and states would go with them; docs/install/uninstall.md says how Holdpoint is taken away"
+      message: "holdpoint/G3: Holdpoint's CRDs and their APIService cannot be deleted, because all stacks, locks and references to states would be lost. To remove Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || (variables.server && (!variables.kind || variables.status)) || (variables.kind && !variables.status && (request.userInfo.username in ['{{ join "', '" (required "installers: with none, nobody could ever upgrade" .Values.installers) }}'])) || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
-      message: "holdpoint/G3: the kinds of Holdpoint are written by the installer and served by the API server itself, and by nobody else; have the installer install another release"
+      message: "holdpoint/G3: Only the installer may change Holdpoint's CRDs, and only the API server may serve the group holdpoint.dev. Ask the installer to upgrade Holdpoint."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -32,7 +32,7 @@ spec:
         scope: '*'
   validations:
     - expression: request.userInfo.username == 'system:apiserver' || has(oldObject.spec.service) || (request.operation == 'UPDATE' && !has(object.spec.service))
-      message: "holdpoint/G3B: what the API server serves by itself is never handed to a service: Holdpoint's rules rest on it; serve another group"
+      message: "holdpoint/G3B: The APIService of a built-in API cannot be deleted or pointed at a Service, because Holdpoint's admission policies rely on it. Serve your API under another group."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -66,13 +66,13 @@ spec:
       expression: "variables.labels[?'app.kubernetes.io/part-of'].orValue('') == 'holdpoint' && variables.before.all(k, !k.startsWith('pod-security.') || variables.labels[?k] == variables.before[?k])"
   validations:
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N1: the namespaces of Holdpoint are never deleted: states and settings would go with them; docs/install/uninstall.md says how Holdpoint is taken away"
+      message: "holdpoint/N1: Holdpoint's namespaces cannot be deleted, because states and keys would be lost. To remove Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || variables.finalize || variables.labels == variables.before || (variables.tools && (request.operation == 'CREATE' || (variables.limits && (request.userInfo.username in ['{{ join "', '" (required "installers: with none, nobody could ever upgrade" .Values.installers) }}']))))"
-      message: "holdpoint/N1: the labels of Holdpoint's namespaces are frozen: they hold the limits of its pods, and webhooks choose by them. The installer may add those of Helm and GitOps tools; label what lies in them, or a namespace of your own"
+      message: "holdpoint/N1: The labels of Holdpoint's namespaces cannot be changed, because Pod Security and webhooks depend on them. Only the installer may add those of Helm and GitOps tools. Exclude these namespaces from the tool that labels them."
       reason: Forbidden
     - expression: "!variables.finalize || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['{{ join "', '" .Values.controllerManagers }}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:namespace-controller'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))"
-      message: "holdpoint/N1: only the namespace controller finalizes Holdpoint's namespaces; wait for it"
+      message: "holdpoint/N1: Only the namespace controller may finalize one of Holdpoint's namespaces. Wait for it to finish."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

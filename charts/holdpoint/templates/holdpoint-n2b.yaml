@@ -37,10 +37,10 @@ spec:
       expression: (object != null && object.metadata.?name.orValue('').startsWith('holdpoint-') && object.metadata.name != 'holdpoint-installer') || (oldObject != null && oldObject.metadata.name.startsWith('holdpoint-') && oldObject.metadata.name != 'holdpoint-installer')
   validations:
     - expression: "(request.userInfo.username in ['{{ join "', '" (required "installers: with none, nobody could ever upgrade" .Values.installers) }}']) || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
-      message: "holdpoint/N2B: what Holdpoint's identities may do is the installer's to say; have it install that, or bind a role of another name"
+      message: "holdpoint/N2B: Only the installer may write ClusterRoles and ClusterRoleBindings whose names start with holdpoint-. Ask the installer, or choose another name."
       reason: Forbidden
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N2B: permissions that stacks need are not deleted, not by the installer either: an apply at work would lose its own; docs/install/uninstall.md says what stays of a stack"
+      message: "holdpoint/N2B: Holdpoint's ClusterRoles and ClusterRoleBindings cannot be deleted, even by the installer, because running applies depend on them. To remove a stack or Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -45,16 +45,16 @@ spec:
       expression: "object == null ? {} : dyn(object).?data.orValue({})"
   validations:
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N2C: the keys of Holdpoint are never deleted: without them no state can be decrypted; docs/security/keys.md says how to use another one"
+      message: "holdpoint/N2C: This Secret cannot be deleted, because it contains Holdpoint's keys for signing and for decrypting states. To rotate a key, see docs/security/keys.md."
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || variables.old.all(name, name.replace('.aws-kms', '') in variables.now || name.replace('.aws-kms', '') + '.aws-kms' in variables.now)"
-      message: "holdpoint/N2C: no key is taken out of this Secret: without it states cannot be decrypted; put a new one beside it, as docs/security/keys.md says"
+      message: "holdpoint/N2C: A key cannot be removed from this Secret, because stored states may need it. Add the new key and keep the old one; see docs/security/keys.md."
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || !('states' in variables.old) || !('states' in variables.now) || size(variables.old['states']) < 4 || variables.now['states'].startsWith(variables.old['states'].substring(0, size(variables.old['states']) - 4))"
-      message: "holdpoint/N2C: each state is encrypted with the key of its time, so add a new key after the old ones in the file states; docs/security/keys.md says how"
+      message: "holdpoint/N2C: The existing keys in the entry `states` cannot be changed, because stored states are encrypted with them. Append the new key after them; see docs/security/keys.md."
       reason: Forbidden
     - expression: request.operation == 'DELETE' || !dyn(object).?immutable.orValue(false)
-      message: "holdpoint/N2C: a Secret that never changes takes no new key, and nobody may delete this one; leave immutable out"
+      message: "holdpoint/N2C: This Secret cannot be made immutable, because its keys could then never be rotated. Remove the field immutable."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -70,10 +70,10 @@ spec:
                 r.?apiGroups.orValue([]) == ['rbac.authorization.k8s.io']))
   validations:
     - expression: "variables.attestor || variables.installation || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
-      message: "holdpoint/P1: grants are written and dropped by the attestor alone, after it verified the signed votes; approve the change in Git"
+      message: "holdpoint/P1: Only the attestor may change Roles and RoleBindings in this namespace, because they permit applies. To get a plan applied, have people approve its change."
       reason: Forbidden
     - expression: "!variables.attestor || (request.namespace == 'holdpoint-approvals' && (variables.gone ? !oldObject.metadata.name.startsWith('holdpoint-') : request.operation == 'CREATE' && variables.grant && !object.metadata.name.startsWith('holdpoint-')))"
-      message: "holdpoint/P1: a grant is one Role and one RoleBinding of one name, for one plan of one round, and never changes; have people approve the change in Git, and it writes one"
+      message: "holdpoint/P1: The attestor may only create or delete a grant: one Role and one RoleBinding with the same name, for one plan. To get a new grant, have people approve the change."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -83,16 +83,16 @@ spec:
             .map(e, string(e.key) + ':' + string(e.operator) + ':' + e.?values.orValue([]).map(v, string(v)).join('|')).join('+'))
   validations:
     - expression: '!variables.starts || variables.controller || (variables.attestor && variables.kind == ''render'')'
-      message: "holdpoint/R1: runs are started by the controller, and render runs by the attestor as well; open an InfrastructureChange"
+      message: "holdpoint/R1: Only the operator may create Jobs in this namespace, and the attestor those that render a plan. Propose a change to start a run, or use another namespace for your own Job."
       reason: Forbidden
     - expression: "request.operation != 'UPDATE' || (object.spec == oldObject.spec && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && object.metadata.?labels.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || oldObject.metadata.?labels.orValue({})[?k] == object.metadata.?labels.orValue({})[?k]) && oldObject.metadata.?labels.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || k in object.metadata.?labels.orValue({})) && object.metadata.?annotations.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || oldObject.metadata.?annotations.orValue({})[?k] == object.metadata.?annotations.orValue({})[?k]) && oldObject.metadata.?annotations.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || k in object.metadata.?annotations.orValue({})) && (object.metadata.?finalizers == oldObject.metadata.?finalizers || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['{{ join "', '" .Values.controllerManagers }}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:job-controller', 'system:serviceaccount:kube-system:generic-garbage-collector'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))))"
-      message: "holdpoint/R1: a run never changes; the next attempt is another Job"
+      message: "holdpoint/R1: A run's Job cannot be changed. To end the run, withdraw its change with `holdpoint cancel`, or see `holdpoint stop --help`."
       reason: Forbidden
     - expression: "request.operation != 'UPDATE' || object.?status == oldObject.?status || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['{{ join "', '" .Values.controllerManagers }}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:job-controller'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))"
-      message: "holdpoint/R1: how a run fares is said by the job controller; wait for it"
+      message: "holdpoint/R1: Only the Job controller may update the status of a run's Job. Wait for the run to finish."
       reason: Forbidden
     - expression: request.operation != 'DELETE' || variables.kind != 'apply' || variables.controller
-      message: "holdpoint/R1: an apply run is removed by the controller, when its end is in the ledger; withdraw the change instead"
+      message: "holdpoint/R1: Only the operator may delete an apply's Job, which it does once the ledger has the outcome. To end the apply, see `holdpoint stop --help`."
       reason: Forbidden
     - expression: |-
         !variables.starts || (object.spec.?backoffLimit.orValue(6) == 0
@@ -100,7 +100,7 @@ spec:
           && object.spec.?parallelism.orValue(1) == 1
           && object.spec.?podReplacementPolicy.orValue('') == 'Failed'
           && (variables.kind != 'apply' || !has(object.spec.activeDeadlineSeconds)))
-      message: "holdpoint/R1: a run is one pod, tried once, and an apply has no deadline; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's Job must have one pod and no retries, and an apply must have no deadline. Exclude Holdpoint's namespaces from any webhook that changes Jobs."
       reason: Forbidden
     - expression: |-
         variables.notes.all(k, variables.notes[k].matches({'holdpoint.dev/desk': '^https://([0-9.]+|[[][0-9a-f:.]+[]]):[0-9]{1,5}$',
@@ -109,12 +109,12 @@ spec:
          'holdpoint.dev/tools': '^sha256:[0-9a-f]{64}$',
          'holdpoint.dev/order': '^[1-9][0-9]{0,17}$',
          'holdpoint.dev/change': '^[a-z0-9.-]+/[a-z0-9.-]+$'}[?k].orValue('.*')))
-      message: "holdpoint/R1: this is no run of Holdpoint: its annotations name a run endpoint by address and pin, and an order by number; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's holdpoint.dev/ annotations must be well formed, with an IP address as the endpoint. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || (c.image in ['{{ join "', '" (prepend .Values.formerImages (required "image: name it by digest" .Values.image)) }}']&& !has(c.command) && c.?args.orValue([])
         == ['run', string(variables.kind), '--as', string(c.name == 'engine-run' ? 'wrapper' : c.name)]))
-      message: "holdpoint/R1: this is no run of Holdpoint: companion, render and engine-run have the installed image, by digest, and its arguments; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: The containers companion, render and engine-run must use the installed image, by digest, with its standard arguments. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']|| (c.name == 'tools' && !has(c.args)
@@ -126,12 +126,12 @@ spec:
            ['/bin/cp', '/engine/tofu', '/etc/hostname', '/engine-volume/'],
            ['/bin/cp', '/engine/terraform', '/etc/hostname', '/engine-volume/'],
            ['/bin/cp', '-R', '/providers/.', '/providers-volume/']]))
-      message: "holdpoint/R1: this is no run of Holdpoint: every other container is engine, tools or provider-*, an image by digest that copies its files and does nothing else; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run cannot have extra containers, other than engine, tools and provider-*, which only copy files from an image pinned by digest. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !has(c.envFrom) && !has(c.lifecycle) && !has(c.workingDir)
           && !has(c.livenessProbe) && !has(c.readinessProbe) && !has(c.startupProbe))
-      message: "holdpoint/R1: this is no run of Holdpoint: nothing else runs in its containers: no probes, no hooks, no environment from elsewhere; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's containers cannot have probes, lifecycle hooks, envFrom or workingDir. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.?env.orValue([]).all(e, (c.name in ['companion', 'render', 'engine-run'] && ((e.name in {'AWS_ROLE_ARN': '^arn:aws[a-z-]*:iam::[0-9]+:role/[A-Za-z0-9+=,.@_/-]+$',
@@ -166,7 +166,7 @@ spec:
          'HOLDPOINT_TOOLS': "metadata.annotations['holdpoint.dev/tools']",
          'HOLDPOINT_ORDER': "metadata.annotations['holdpoint.dev/order']",
          'HOLDPOINT_PLAN_DIGEST': "metadata.annotations['holdpoint.dev/plan-digest']"}[?e.name].orValue('-')))))
-      message: "holdpoint/R1: this is no run of Holdpoint: the environment is the sidecar's, from the pod itself, and the installed pin and key; other containers have only the installed proxy and authorities; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's containers cannot have extra environment variables, or values other than the installed ones. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.volumes.all(v, has(v.projected) ? v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name == 'api-token' ? variables.kind == 'apply' && (has(s.serviceAccountToken) ? s.serviceAccountToken.?audience.orValue('') == ''
@@ -180,7 +180,7 @@ spec:
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
          'provider-downloads': '/provider-downloads', 'tools': '/tools',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'})
-      message: "holdpoint/R1: this is no run of Holdpoint: its volumes are memory, disk, and tokens for its run endpoint and its cloud; it mounts no Secret; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run can have only Holdpoint's emptyDir volumes and projected tokens, and cannot mount a Secret. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || c.?volumeMounts.orValue([]).all(m, !has(m.subPath) && !has(m.subPathExpr) && ({'work': '/work', 'companion': '/companion', 'git-objects': '/git-objects',
@@ -194,21 +194,21 @@ spec:
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
          'provider-downloads': '/provider-downloads', 'tools': '/tools',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'}) && (m.mountPath.startsWith('/var/run/secrets/') && !m.mountPath.contains('..'))))))
-      message: "holdpoint/R1: this is no run of Holdpoint: each volume has its place; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's volumes must be mounted at their standard paths, without subPath. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name == 'companion' || c.?volumeMounts.orValue([]).all(m,
           !(m.name in ['handover-token', 'api-token', 'git-objects', 'companion'])
             && (!(m.name.startsWith('own-') || m.name.startsWith('tmp-'))
               || m.name.endsWith('-' + c.name))))
-      message: "holdpoint/R1: this is no run of Holdpoint: tokens and what Git gave are the sidecar's alone, and no container reaches another one's own; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: Only a run's sidecar may mount the Kubernetes tokens and the Git objects, and no container may mount another's private volume. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']
           || c.?volumeMounts.orValue([]).all(m,
             [m.name, m.mountPath] in (c.name == 'tools' ? [['tools', '/tools-volume']]
                : [['engine', '/engine-volume'], ['providers', '/providers-volume']])))
-      message: "holdpoint/R1: this is no run of Holdpoint: what brings files sees the volume that it fills, and nothing else; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A container that copies an engine, tools or providers may mount only the volume that it fills. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         size(variables.containers) == 0 || (
@@ -223,13 +223,13 @@ spec:
           && !has(variables.pod.spec.dnsConfig)
           && (variables.kind != 'apply' || (!has(variables.pod.spec.activeDeadlineSeconds)
             && variables.pod.spec.?terminationGracePeriodSeconds.orValue(0) >= 120)))
-      message: "holdpoint/R1: this is no run of Holdpoint: its pod mounts no token by itself, is tried once, shares no processes and nothing of its node, asks the cluster for addresses, finds its node by the scheduler, and an apply has the time it needs; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's pod cannot automount a token, restart, share processes, use host namespaces or ports, or set nodeName, hostAliases or dnsConfig, and an apply needs a grace period of at least 120 seconds and no deadline. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         size(variables.containers) == 0 || variables.kind == 'apply'
           || variables.pod.spec.?serviceAccountName.orValue('') == (variables.kind == 'render' ? 'render'
             : variables.pod.?metadata.?labels[?'holdpoint.dev/stack'].orValue('-'))
-      message: "holdpoint/R1: this is no run of Holdpoint: a render run works under the account that may do nothing, and a plan run under that of its stack; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A render run must use the service account render, and a plan run that of its stack. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         size(variables.containers) == 0 || (
@@ -243,7 +243,7 @@ spec:
           && size(variables.placed) == size(variables.placement.filter(p, p != 'autopilot'))
           && variables.placed.all(p, p in variables.placement)
           && variables.placement.all(p, p == 'autopilot' || p in variables.placed))
-      message: "holdpoint/R1: a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set autopilot on GKE Autopilot (docs/install/cluster-settings.md)"
+      message: "holdpoint/R1: A run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens. Set the chart values runs.nodeSelector and runs.affinity, or autopilot on GKE Autopilot; see docs/install/cluster-settings.md."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

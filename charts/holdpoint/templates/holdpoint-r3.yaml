@@ -65,13 +65,13 @@ spec:
           : variables.run.spec.template.spec.?serviceAccountName.orValue('')
   validations:
     - expression: "authorizer.serviceAccount('holdpoint-approvals', 'approved-plans').group('holdpoint.dev').resource('approvedplans').namespace('holdpoint-approvals').name(variables.grant).check('apply').allowed()"
-      message: "holdpoint/R3: the attestor has granted no such order: this plan of this round of this change is not approved for this stack; have people approve it in Git"
+      message: "holdpoint/R3: This apply cannot start, because the attestor has not granted this plan for this change, round and stack. Have people approve the change."
       reason: Forbidden
     - expression: "!authorizer.serviceAccount('holdpoint-approvals', 'approved-plans').group('holdpoint.dev').resource('approvedplans').namespace('holdpoint-none').name(variables.grant).check('apply').allowed()"
-      message: "holdpoint/R3: the account approved-plans is allowed everything everywhere, so that a grant means nothing; find and delete the binding that names it"
+      message: "holdpoint/R3: No apply can start, because RBAC gives the service account approved-plans access to every plan. Find and delete the ClusterRoleBinding that includes it."
       reason: Forbidden
     - expression: "variables.account == variables.about[?'holdpoint.dev/stack'].orValue('none')"
-      message: "holdpoint/R3: an apply run works under its own stack's account; open a change, and the controller starts it"
+      message: "holdpoint/R3: An apply run must use the service account of its own stack. Propose a change, and the operator starts its runs."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

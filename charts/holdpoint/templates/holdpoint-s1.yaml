@@ -63,28 +63,28 @@ spec:
       expression: variables.created || object.spec != oldObject.spec
   validations:
     - expression: "!(variables.settings || variables.state) || variables.status || !variables.edited || variables.installer || (variables.attestor && (variables.state ? variables.created : request.resource.resource != 'changerepositories' && (request.resource.resource != 'approverrosters' || !variables.created)))"
-      message: "holdpoint/S1: settings are written by the installer, in a version that people signed (holdpoint settings sign); sign it and have the installer apply it"
+      message: "holdpoint/S1: Only the installer may apply Holdpoint's settings. Change them by signed pull request, or sign them with `holdpoint settings sign` and ask the installer to apply them."
       reason: Forbidden
     - expression: '!variables.settings || !variables.status || variables.controller || variables.attestor'
-      message: "holdpoint/S1: the status of settings is written by the controller and the attestor; edit its spec"
+      message: "holdpoint/S1: Only the operator and the attestor may update the status of settings. Edit the spec instead."
       reason: Forbidden
     - expression: request.resource.resource != 'changerepositories' || !variables.status || variables.attestor || object.?status.?undelivered == oldObject.?status.?undelivered
-      message: "holdpoint/S1: only the attestor writes status.undelivered, which has the end of a wait; leave it as it is"
+      message: "holdpoint/S1: Only the attestor may set status.undelivered. Leave that field unchanged."
       reason: Forbidden
     - expression: "!variables.exception || !variables.status || (request.userInfo.username == 'system:serviceaccount:holdpoint-system:canary' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())"
-      message: "holdpoint/S1: whether an exception was used is written by the canary; `holdpoint doctor` says what it sees"
+      message: "holdpoint/S1: Only the canary may update the status of a BreakGlass. Run `holdpoint doctor` to see whether it was accepted."
       reason: Forbidden
     - expression: '!variables.state || !variables.created || (object.metadata.name == object.spec.stack && object.spec.applyAccount == object.spec.stack)'
-      message: "holdpoint/S1: a StackState and its apply account are named as their stack; give all three one name"
+      message: "holdpoint/S1: A StackState and its apply account must have the name of their stack. Set metadata.name and spec.applyAccount to the value of spec.stack."
       reason: Forbidden
     - expression: request.resource.resource != 'infrastructurestacks' || variables.status || (object.spec.?accounts.?apply.orValue(object.metadata.name) == object.metadata.name && object.spec.?accounts.?plan.orValue(object.metadata.name) == object.metadata.name)
-      message: "holdpoint/S1: spec.accounts.plan and apply are named as the stack: rules F5, L2 and R1 know its accounts by that name; name them so"
+      message: "holdpoint/S1: spec.accounts.plan and spec.accounts.apply must equal the stack's name. Remove spec.accounts to use that default."
       reason: Forbidden
     - expression: request.resource.resource != 'infrastructurestacks' || !variables.created || size(object.metadata.name) <= 63
-      message: "holdpoint/S1: a stack's name labels its runs, so it has at most 63 characters; choose a shorter one"
+      message: "holdpoint/S1: A stack's name can have at most 63 characters, because it is used as a label. Choose a shorter one."
       reason: Forbidden
     - expression: "!variables.exception || !variables.created || ((has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && object.spec.requester == request.userInfo.username)"
-      message: "holdpoint/S1: an exception is made by a person of the group holdpoint-breakglass, in their own name; ask one of them"
+      message: "holdpoint/S1: Only a member of the group holdpoint-breakglass may create a BreakGlass. Ask one to create it, with their own user name in spec.requester."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -35,10 +35,10 @@ spec:
       expression: "(request.userInfo.username == 'system:serviceaccount:holdpoint-system:controller' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())"
   validations:
     - expression: request.operation != 'CREATE' || (variables.controller && request.namespace == 'holdpoint-state')
-      message: "holdpoint/S2: plans are stored by the controller, in holdpoint-state; open an InfrastructureChange and it makes one"
+      message: "holdpoint/S2: Only the operator may create an InfrastructurePlan, and only in holdpoint-state. Propose a change to get a plan."
       reason: Forbidden
     - expression: request.operation != 'UPDATE' || object.metadata.?labels == oldObject.metadata.?labels
-      message: "holdpoint/S2: a plan is found by its labels, which never change; write into its annotations"
+      message: "holdpoint/S2: The labels of an InfrastructurePlan cannot be changed. Use an annotation instead."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

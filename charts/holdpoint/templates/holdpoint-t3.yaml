@@ -54,16 +54,16 @@ spec:
       expression: "object.spec.signerName + '=' + request.userInfo.username in ['{{ join "', '" .Values.joiners }}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))"
   validations:
     - expression: "variables.approval || variables.serves || variables.agreed || (request.userInfo.username.startsWith('system:node:') && has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'system:nodes')) || (object.spec.signerName == 'kubernetes.io/kube-apiserver-client' && (request.userInfo.username.startsWith('system:ovn-node:') || request.userInfo.username.startsWith('system:multus:'))) || variables.bootstraps || (object.spec.signerName == 'kubernetes.io/kube-apiserver-client-kubelet' && request.userInfo.username in ['{{ join "', '" .Values.joiners }}'])"
-      message: "holdpoint/T3: certificates for clients of the API server are asked for by nodes alone; people come by the cluster's identity provider"
+      message: "holdpoint/T3: Only nodes may request a client certificate for the API server. Sign people in through the cluster's identity provider. If this user adds nodes, list it in the chart value `joiners`."
       reason: Forbidden
     - expression: "!variables.approval || variables.of_eks || variables.agreed || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['{{ join "', '" .Values.controllerManagers }}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:certificate-controller'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (object.spec.signerName == 'kubernetes.io/kube-apiserver-client-kubelet' && request.userInfo.username in ['{{ join "', '" .Values.joiners }}'])"
-      message: "holdpoint/T3: certificates for clients of the API server are approved by the certificate controller alone, which knows its nodes; ask another signer"
+      message: "holdpoint/T3: Only the certificate controller may approve a client certificate for the API server. Use another signer. If this user adds nodes, list it in the chart value `joiners`."
       reason: Forbidden
     - expression: "!variables.serves || variables.agreed || (request.userInfo.username.startsWith('system:node:') && has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'system:nodes'))"
-      message: "holdpoint/T3: serving certificates of kubelets are asked for by nodes alone: with one that names the API server, somebody would be sent everybody's tokens; ask another signer"
+      message: "holdpoint/T3: Only nodes may request a kubelet serving certificate, because its holder could pose as the API server. Use another signer."
       reason: Forbidden
     - expression: "!variables.of_eks || variables.agreed || (request.userInfo.username in ['{{ join "', '" (required "installers: with none, nobody could ever upgrade" .Values.installers) }}'])"
-      message: "holdpoint/T3: EKS signs this with the authority of the API server: with one that names it, somebody would be sent everybody's tokens; have the installer approve it, or name who does in `joiners`, as SIGNER=USER"
+      message: "holdpoint/T3: Only the installer may approve a certificate of this EKS signer, because its holder could pose as the API server. Ask the installer, or add SIGNER=USER to the chart value `joiners`."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -40,7 +40,7 @@ spec:
       expression: "object.?type.orValue('') == 'bootstrap.kubernetes.io/token' && !(request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
   validations:
     - expression: "(request.userInfo.username in ['{{ join "', '" (required "installers: with none, nobody could ever upgrade" .Values.installers) }}']) || request.userInfo.username in ['{{ join "', '" .Values.joiners }}']"
-      message: "holdpoint/T3B: bootstrap tokens make nodes, and nodes get the tokens of Holdpoint's accounts; the installer alone writes them"
+      message: "holdpoint/T3B: Only the installer may write a bootstrap token, because a node that joins with it can get Holdpoint's tokens. Ask the installer, or add this user to the chart value `joiners`."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -49,7 +49,7 @@ spec:
       expression: "variables.now.exists(k, variables.now[k].matches('[!\\\\\\\\]') || variables.now[k].replace('system:node:' + '{' + '{', '').replace(',', '\\n').split('\\n').exists(line, line.contains('{' + '{') && !line.matches('^[{[ -]*[\"\\\\x27]?username[\"\\\\x27]?: *([A-Za-z0-9@._:/+=~{}-]|[\"\\\\x27])*]?$')))"
   validations:
     - expression: "variables.now == variables.was || !(variables.named || variables.hidden) || (request.userInfo.username in ['{{ join "', '" (required "installers: with none, nobody could ever upgrade" .Values.installers) }}'])"
-      message: "holdpoint/T4: people of holdpoint-breakglass count as two, so aws-auth is the installer's where it names that group, or may (a template in a group, an escape). Give people that group by access entries of EKS, and leave it out here"
+      message: "holdpoint/T4: Only the installer may change aws-auth while it names the group holdpoint-breakglass, or has a template or an escape that could hide that name. Assign the group with EKS access entries, and remove it from aws-auth."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

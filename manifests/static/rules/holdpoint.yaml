@@ -36,10 +36,10 @@ spec:
       expression: oldObject != null && oldObject.metadata.name.startsWith('holdpoint-') || object != null && object.metadata.?name.orValue('').startsWith('holdpoint-') || (object == null && oldObject == null)
   validations:
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/G1: the rules of Holdpoint are never deleted; the installer may change them"
+      message: "holdpoint/G1: Holdpoint's admission policies cannot be deleted. The installer may update them. To remove Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || (request.userInfo.username in ['${installer}']) || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
-      message: "holdpoint/G1: the rules of Holdpoint are written by the installer alone, and so is what bears their name, since nobody may delete it; have it install what you want changed, or take another name"
+      message: "holdpoint/G1: Only the installer may create or update admission policies and webhook configurations whose names start with holdpoint-. Ask the installer, or choose another name."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -98,13 +98,13 @@ spec:
       expression: "variables.before.filter(b, !(b.unless.exists(c, c.expression.replace('\"', \"'\") == \"request.resource.group != 'authentication.k8s.io'\") || b.rules.all(r, r.?scope.orValue('*') == 'Namespaced' || !(r.?apiGroups.orValue(['*']).exists(g, g in ['*', 'authentication.k8s.io']) && r.?resources.orValue(['*']).exists(k, k.split('/')[0] in ['*', 'tokenreviews'] && (k + '/').split('/')[1] in ['', '*']))))).map(b, b.server)"
   validations:
     - expression: "variables.agreed || variables.validating || variables.fresh.all(h, h.rules.all(r, !r.?apiGroups.orValue(['*']).exists(g, g in ['*', 'holdpoint.dev', 'apiextensions.k8s.io', 'admissionregistration.k8s.io', 'apiregistration.k8s.io', 'certificates.k8s.io', 'authentication.k8s.io', 'authorization.k8s.io']) && !(r.?apiGroups.orValue(['*']).exists(g, g == 'rbac.authorization.k8s.io') && r.?resources.orValue(['*']).exists(k, k.split('/')[0] in ['*', 'clusterroles', 'clusterrolebindings']))))"
-      message: "holdpoint/G2: this would rewrite what Holdpoint's rules judge and rest on (holdpoint.dev, roles of the cluster, reviews of tokens, or every group). Name the groups that it is for, or name it in `mutators` and have the installer write it"
+      message: "holdpoint/G2: This webhook or policy could modify resources that Holdpoint relies on: holdpoint.dev, cluster roles, token reviews, or all API groups. Limit it to the API groups that it needs, or add it to the chart value `mutators` and have the installer apply it."
       reason: Forbidden
     - expression: "variables.agreed || object.metadata.name + '=' + request.userInfo.username in ['${mutator}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))) || variables.validating || variables.fresh.all(h, h.where.?matchLabels.orValue({}).exists(k, !k.matches('^(name|([a-z0-9.-]+[.])?(kubernetes[.]io|helm[.]sh|argoproj[.]io|fluxcd[.]io|cattle[.]io|k14s[.]io|configsync[.]gke[.]io|configmanagement[.]gke[.]io)/.*)$') || (k in ['kubernetes.io/metadata.name', 'name'] && !(h.where.matchLabels[k] in ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release']))) || h.where.?matchExpressions.orValue([]).exists(e, (e.operator in ['In', 'Exists'] && !e.key.matches('^(name|([a-z0-9.-]+[.])?(kubernetes[.]io|helm[.]sh|argoproj[.]io|fluxcd[.]io|cattle[.]io|k14s[.]io|configsync[.]gke[.]io|configmanagement[.]gke[.]io)/.*)$')) || (e.key in ['kubernetes.io/metadata.name', 'name'] && e.operator == 'In' && !e.values.exists(v, v in ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release'])) || (e.key == 'kubernetes.io/metadata.name' && e.operator == 'NotIn' && ['holdpoint-system', 'holdpoint-agents', 'holdpoint-state', 'holdpoint-approvals', 'holdpoint-none', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply', 'holdpoint-release'].all(n, n in e.values)) || (e.key == 'app.kubernetes.io/part-of' && e.operator == 'NotIn' && 'holdpoint' in e.values)) || h.rules.all(r, !(r.?apiGroups.orValue(['*']).exists(g, g in ['', 'apps', 'batch', 'coordination.k8s.io', 'networking.k8s.io', 'rbac.authorization.k8s.io']) && r.?resources.orValue(['*']).exists(k, k.split('/')[0] in ['*', 'pods', 'secrets', 'configmaps', 'serviceaccounts', 'resourcequotas', 'limitranges', 'leases', 'deployments', 'replicasets', 'jobs', 'cronjobs', 'roles', 'rolebindings', 'networkpolicies'])) || (r.?operations.orValue(['*']) == ['CREATE'] && r.?resources.orValue(['*']) == ['pods'] && (h.which.?matchLabels.orValue({}).exists(k, !['holdpoint.dev/', 'batch.kubernetes.io/', 'app.kubernetes.io/', 'job-name', 'controller-uid', 'pod-template-hash'].exists(p, k.startsWith(p))) || h.which.?matchExpressions.orValue([]).exists(e, e.operator in ['In', 'Exists'] && [e.key].exists(k, !['holdpoint.dev/', 'batch.kubernetes.io/', 'app.kubernetes.io/', 'job-name', 'controller-uid', 'pod-template-hash'].exists(p, k.startsWith(p)))))) || (r.?resources.orValue(['*']) == ['leases'] && size(h.which.?matchLabels.orValue({})) > 0)))"
-      message: "holdpoint/G2: this would rewrite pods, Secrets, settings or grants of Holdpoint. Leave its namespaces out (namespaceSelector: app.kubernetes.io/part-of NotIn [holdpoint]), or name it in `mutators`, with its writer if that is not the installer"
+      message: "holdpoint/G2: This webhook or policy could modify Holdpoint's pods, Secrets or permissions. Exclude Holdpoint's namespaces (namespaceSelector: app.kubernetes.io/part-of NotIn [holdpoint]), or add it to the chart value `mutators`, as NAME=USER if the installer does not apply it."
       reason: Forbidden
     - expression: "variables.agreed || object.metadata.name + '=' + request.userInfo.username in ['${mutator}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))) || !variables.validating || variables.fresh.all(h, h.server in variables.told || h.unless.exists(c, c.expression.replace('\"', \"'\") == \"request.resource.group != 'authentication.k8s.io'\") || h.rules.all(r, r.?scope.orValue('*') == 'Namespaced' || !(r.?apiGroups.orValue(['*']).exists(g, g in ['*', 'authentication.k8s.io']) && r.?resources.orValue(['*']).exists(k, k.split('/')[0] in ['*', 'tokenreviews'] && (k + '/').split('/')[1] in ['', '*']))))"
-      message: "holdpoint/G2: this would be sent the token of each run of Holdpoint, in reviews of tokens. Name the groups that it is for, add to its matchConditions: request.resource.group != 'authentication.k8s.io', or name it in `mutators`, with its writer if that is not the installer"
+      message: "holdpoint/G2: This webhook would receive the tokens of Holdpoint's runs in TokenReviews. Limit it to the API groups that it needs, add the match condition request.resource.group != 'authentication.k8s.io', or add it to the chart value `mutators`, as NAME=USER if the installer does not apply it."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -172,10 +172,10 @@ spec:
       expression: has(request.subResource) && request.subResource == 'status'
   validations:
     - expression: request.operation != 'DELETE' || (variables.server && !variables.kind)
-      message: "holdpoint/G3: the kinds of Holdpoint are never deleted: all stacks, locks and states would go with them; docs/install/uninstall.md says how Holdpoint is taken away"
+      message: "holdpoint/G3: Holdpoint's CRDs and their APIService cannot be deleted, because all stacks, locks and references to states would be lost. To remove Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || (variables.server && (!variables.kind || variables.status)) || (variables.kind && !variables.status && (request.userInfo.username in ['${installer}'])) || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
-      message: "holdpoint/G3: the kinds of Holdpoint are written by the installer and served by the API server itself, and by nobody else; have the installer install another release"
+      message: "holdpoint/G3: Only the installer may change Holdpoint's CRDs, and only the API server may serve the group holdpoint.dev. Ask the installer to upgrade Holdpoint."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -219,7 +219,7 @@ spec:
         scope: '*'
   validations:
     - expression: request.userInfo.username == 'system:apiserver' || has(oldObject.spec.service) || (request.operation == 'UPDATE' && !has(object.spec.service))
-      message: "holdpoint/G3B: what the API server serves by itself is never handed to a service: Holdpoint's rules rest on it; serve another group"
+      message: "holdpoint/G3B: The APIService of a built-in API cannot be deleted or pointed at a Service, because Holdpoint's admission policies rely on it. Serve your API under another group."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -272,7 +272,7 @@ spec:
       expression: (object != null && object.metadata.name == 'holdpoint-canary') || (oldObject != null && oldObject.metadata.name == 'holdpoint-canary')
   validations:
     - expression: "(request.operation != 'DELETE' && (request.userInfo.username == 'system:serviceaccount:holdpoint-system:canary' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())) || ((request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k]))) && object.metadata.?managedFields == oldObject.metadata.?managedFields)"
-      message: "holdpoint/G4: what the canary saw is written by the canary alone; `holdpoint doctor` says what to do"
+      message: "holdpoint/G4: Only the canary may write the Lease holdpoint-canary, and nobody may delete it. If it reports a problem, run `holdpoint doctor`."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -398,13 +398,13 @@ spec:
       expression: "request.operation == 'CREATE' && variables.kind == 'serviceaccounts' && request.namespace in ['holdpoint-runs-plan', 'holdpoint-runs-apply'] && !dyn(object).?automountServiceAccountToken.orValue(true) && size(dyn(object).metadata.?annotations.orValue({})) == 0 && size(dyn(object).?secrets.orValue([])) == 0 && size(dyn(object).?imagePullSecrets.orValue([])) == 0"
   validations:
     - expression: "variables.counts || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k]))) || (request.userInfo.username in ['${installer}']) || (variables.stack_account && variables.attestor) || (variables.kind == 'configmaps' ? (request.namespace != 'holdpoint-release' && variables.name != 'kube-root-ca.crt') || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:root-ca-cert-publisher'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) : !(variables.kind in ['resourcequotas', 'limitranges']) && (request.namespace == 'holdpoint-release' || (variables.kind == 'serviceaccounts' && (request.namespace == 'holdpoint-agents' || variables.same || (request.operation == 'CREATE' && variables.name in ['default', 'builder', 'deployer'])))))"
-      message: "holdpoint/N2: permissions, quotas, network rules and accounts of Holdpoint's namespaces are the installer's; have it install what you want changed"
+      message: "holdpoint/N2: Only the installer may change Roles, RoleBindings, service accounts, quotas, network policies and Holdpoint's ConfigMaps in this namespace. Ask the installer to make this change."
       reason: Forbidden
     - expression: "request.operation != 'DELETE' || variables.kind == 'configmaps' || request.namespace == 'holdpoint-release' || (variables.kind == 'serviceaccounts' ? request.namespace == 'holdpoint-agents' || !(request.namespace in ['holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply'] || variables.name in ['controller', 'attestor', 'canary', 'retention', 'render', 'approved-plans']) : !variables.name.startsWith('holdpoint-'))"
-      message: "holdpoint/N2: what applies and agents need is not deleted, not by the installer either: an apply at work would lose its lock; docs/install/uninstall.md says what stays of a stack"
+      message: "holdpoint/N2: This object cannot be deleted, even by the installer, because running applies or agents depend on it. To remove a stack or Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
     - expression: "!variables.counts || request.userInfo.username == 'system:apiserver' || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:resourcequota-controller'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))"
-      message: "holdpoint/N2: what a quota of Holdpoint's counts is counted by Kubernetes alone: with other numbers the next state would find no place; have the installer change the quota"
+      message: "holdpoint/N2: Only Kubernetes may update the status of a ResourceQuota in Holdpoint's namespaces, because wrong usage could keep a state from being stored. Ask the installer to change the quota."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -453,10 +453,10 @@ spec:
       expression: (object != null && object.metadata.?name.orValue('').startsWith('holdpoint-') && object.metadata.name != 'holdpoint-installer') || (oldObject != null && oldObject.metadata.name.startsWith('holdpoint-') && oldObject.metadata.name != 'holdpoint-installer')
   validations:
     - expression: "(request.userInfo.username in ['${installer}']) || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
-      message: "holdpoint/N2B: what Holdpoint's identities may do is the installer's to say; have it install that, or bind a role of another name"
+      message: "holdpoint/N2B: Only the installer may write ClusterRoles and ClusterRoleBindings whose names start with holdpoint-. Ask the installer, or choose another name."
       reason: Forbidden
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N2B: permissions that stacks need are not deleted, not by the installer either: an apply at work would lose its own; docs/install/uninstall.md says what stays of a stack"
+      message: "holdpoint/N2B: Holdpoint's ClusterRoles and ClusterRoleBindings cannot be deleted, even by the installer, because running applies depend on them. To remove a stack or Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -513,16 +513,16 @@ spec:
       expression: "object == null ? {} : dyn(object).?data.orValue({})"
   validations:
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N2C: the keys of Holdpoint are never deleted: without them no state can be decrypted; docs/security/keys.md says how to use another one"
+      message: "holdpoint/N2C: This Secret cannot be deleted, because it contains Holdpoint's keys for signing and for decrypting states. To rotate a key, see docs/security/keys.md."
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || variables.old.all(name, name.replace('.aws-kms', '') in variables.now || name.replace('.aws-kms', '') + '.aws-kms' in variables.now)"
-      message: "holdpoint/N2C: no key is taken out of this Secret: without it states cannot be decrypted; put a new one beside it, as docs/security/keys.md says"
+      message: "holdpoint/N2C: A key cannot be removed from this Secret, because stored states may need it. Add the new key and keep the old one; see docs/security/keys.md."
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || !('states' in variables.old) || !('states' in variables.now) || size(variables.old['states']) < 4 || variables.now['states'].startsWith(variables.old['states'].substring(0, size(variables.old['states']) - 4))"
-      message: "holdpoint/N2C: each state is encrypted with the key of its time, so add a new key after the old ones in the file states; docs/security/keys.md says how"
+      message: "holdpoint/N2C: The existing keys in the entry `states` cannot be changed, because stored states are encrypted with them. Append the new key after them; see docs/security/keys.md."
       reason: Forbidden
     - expression: request.operation == 'DELETE' || !dyn(object).?immutable.orValue(false)
-      message: "holdpoint/N2C: a Secret that never changes takes no new key, and nobody may delete this one; leave immutable out"
+      message: "holdpoint/N2C: This Secret cannot be made immutable, because its keys could then never be rotated. Remove the field immutable."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -597,28 +597,28 @@ spec:
       expression: variables.created || object.spec != oldObject.spec
   validations:
     - expression: "!(variables.settings || variables.state) || variables.status || !variables.edited || variables.installer || (variables.attestor && (variables.state ? variables.created : request.resource.resource != 'changerepositories' && (request.resource.resource != 'approverrosters' || !variables.created)))"
-      message: "holdpoint/S1: settings are written by the installer, in a version that people signed (holdpoint settings sign); sign it and have the installer apply it"
+      message: "holdpoint/S1: Only the installer may apply Holdpoint's settings. Change them by signed pull request, or sign them with `holdpoint settings sign` and ask the installer to apply them."
       reason: Forbidden
     - expression: '!variables.settings || !variables.status || variables.controller || variables.attestor'
-      message: "holdpoint/S1: the status of settings is written by the controller and the attestor; edit its spec"
+      message: "holdpoint/S1: Only the operator and the attestor may update the status of settings. Edit the spec instead."
       reason: Forbidden
     - expression: request.resource.resource != 'changerepositories' || !variables.status || variables.attestor || object.?status.?undelivered == oldObject.?status.?undelivered
-      message: "holdpoint/S1: only the attestor writes status.undelivered, which has the end of a wait; leave it as it is"
+      message: "holdpoint/S1: Only the attestor may set status.undelivered. Leave that field unchanged."
       reason: Forbidden
     - expression: "!variables.exception || !variables.status || (request.userInfo.username == 'system:serviceaccount:holdpoint-system:canary' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())"
-      message: "holdpoint/S1: whether an exception was used is written by the canary; `holdpoint doctor` says what it sees"
+      message: "holdpoint/S1: Only the canary may update the status of a BreakGlass. Run `holdpoint doctor` to see whether it was accepted."
       reason: Forbidden
     - expression: '!variables.state || !variables.created || (object.metadata.name == object.spec.stack && object.spec.applyAccount == object.spec.stack)'
-      message: "holdpoint/S1: a StackState and its apply account are named as their stack; give all three one name"
+      message: "holdpoint/S1: A StackState and its apply account must have the name of their stack. Set metadata.name and spec.applyAccount to the value of spec.stack."
       reason: Forbidden
     - expression: request.resource.resource != 'infrastructurestacks' || variables.status || (object.spec.?accounts.?apply.orValue(object.metadata.name) == object.metadata.name && object.spec.?accounts.?plan.orValue(object.metadata.name) == object.metadata.name)
-      message: "holdpoint/S1: spec.accounts.plan and apply are named as the stack: rules F5, L2 and R1 know its accounts by that name; name them so"
+      message: "holdpoint/S1: spec.accounts.plan and spec.accounts.apply must equal the stack's name. Remove spec.accounts to use that default."
       reason: Forbidden
     - expression: request.resource.resource != 'infrastructurestacks' || !variables.created || size(object.metadata.name) <= 63
-      message: "holdpoint/S1: a stack's name labels its runs, so it has at most 63 characters; choose a shorter one"
+      message: "holdpoint/S1: A stack's name can have at most 63 characters, because it is used as a label. Choose a shorter one."
       reason: Forbidden
     - expression: "!variables.exception || !variables.created || ((has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && object.spec.requester == request.userInfo.username)"
-      message: "holdpoint/S1: an exception is made by a person of the group holdpoint-breakglass, in their own name; ask one of them"
+      message: "holdpoint/S1: Only a member of the group holdpoint-breakglass may create a BreakGlass. Ask one to create it, with their own user name in spec.requester."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -665,10 +665,10 @@ spec:
       expression: "(request.userInfo.username == 'system:serviceaccount:holdpoint-system:controller' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())"
   validations:
     - expression: request.operation != 'CREATE' || (variables.controller && request.namespace == 'holdpoint-state')
-      message: "holdpoint/S2: plans are stored by the controller, in holdpoint-state; open an InfrastructureChange and it makes one"
+      message: "holdpoint/S2: Only the operator may create an InfrastructurePlan, and only in holdpoint-state. Propose a change to get a plan."
       reason: Forbidden
     - expression: request.operation != 'UPDATE' || object.metadata.?labels == oldObject.metadata.?labels
-      message: "holdpoint/S2: a plan is found by its labels, which never change; write into its annotations"
+      message: "holdpoint/S2: The labels of an InfrastructurePlan cannot be changed. Use an annotation instead."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -718,7 +718,7 @@ spec:
         scope: '*'
   validations:
     - expression: has(request.name) && request.name != ''
-      message: "holdpoint/D1: what protects is deleted one by one and by name; deletecollection is refused"
+      message: "holdpoint/D1: Protected objects cannot be deleted as a collection. Delete each one by name."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -775,7 +775,7 @@ spec:
       expression: "request.resource.resource == 'infrastructureplans' && (request.userInfo.username == 'system:serviceaccount:holdpoint-system:retention' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())"
   validations:
     - expression: "variables.plan || oldObject.metadata.?deletionTimestamp.hasValue() || ((has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && variables.confirmed != '' && variables.confirmed.startsWith(variables.mark) && variables.confirmed != variables.mark + request.userInfo.username)"
-      message: "holdpoint/D2: deleting this takes two people of the group holdpoint-breakglass: one annotates it with holdpoint.dev/delete-confirmed-by=<metadata.generation>:<their own user name>, for a StackState <status.fence>:<their own user name>, another one deletes it; what was edited or applied since is confirmed anew"
+      message: "holdpoint/D2: Deleting this object requires two people of the group holdpoint-breakglass. One annotates it with holdpoint.dev/delete-confirmed-by=<metadata.generation>:<their own user name>, and the other deletes it. For a StackState, use status.fence as the number. After an edit or an apply, annotate it again."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -832,7 +832,7 @@ spec:
       expression: "object.metadata.?annotations['holdpoint.dev/delete-confirmed-by'].orValue('')"
   validations:
     - expression: "variables.after == variables.before || variables.after == '' || (variables.after == variables.mark + request.userInfo.username && (has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && !oldObject.?status.?lock.hasValue())"
-      message: "holdpoint/D3: holdpoint.dev/delete-confirmed-by names its own writer only, a person of the group holdpoint-breakglass; write <metadata.generation>:<your own user name>, on a StackState <status.fence>:<your own user name>, while no run holds its lock"
+      message: "holdpoint/D3: Only a member of the group holdpoint-breakglass may set holdpoint.dev/delete-confirmed-by, and only in their own name. Set it to <metadata.generation>:<your own user name>. For a StackState, use status.fence as the number, and wait until it is unlocked."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -881,7 +881,7 @@ spec:
       expression: "object.metadata.?annotations['holdpoint.dev/confirmed-by'].orValue('')"
   validations:
     - expression: "variables.after == variables.before || (request.operation == 'UPDATE' && (has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && variables.after == request.userInfo.username && object.spec.requester != request.userInfo.username)"
-      message: "holdpoint/B1: holdpoint.dev/confirmed-by names its own writer, a second person of the group holdpoint-breakglass: not who made the exception; ask another one"
+      message: "holdpoint/B1: Only a second member of the group holdpoint-breakglass may confirm a BreakGlass. Ask someone other than its requester to set holdpoint.dev/confirmed-by to their own user name."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -931,7 +931,7 @@ spec:
         scope: '*'
   validations:
     - expression: "size(object.metadata.?ownerReferences.orValue([])) == 0"
-      message: "holdpoint/D4: what protects has no ownerReferences: the garbage collector follows them; leave them out"
+      message: "holdpoint/D4: A protected object cannot have ownerReferences, because garbage collection would delete it. Remove them."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -986,7 +986,7 @@ spec:
       expression: "oldObject.metadata.?finalizers.orValue([]).filter(f, f.startsWith('holdpoint.dev/')).all(f, f in object.metadata.?finalizers.orValue([]))"
   validations:
     - expression: variables.kept || variables.controller
-      message: "holdpoint/D5: finalizers of holdpoint.dev/ are taken off by the controller alone, when it has tidied up; wait for it"
+      message: "holdpoint/D5: Only the operator may remove a holdpoint.dev/ finalizer. Wait until it has finished its cleanup."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1036,10 +1036,10 @@ spec:
         scope: '*'
   validations:
     - expression: "size(object.metadata.?ownerReferences.orValue([])) == 0"
-      message: "holdpoint/D6: what protects has no ownerReferences: the garbage collector follows them; leave them out"
+      message: "holdpoint/D6: A protected object cannot have ownerReferences, because garbage collection would delete it. Remove them."
       reason: Forbidden
     - expression: "object.metadata.?annotations['holdpoint.dev/delete-confirmed-by'].orValue('') == ''"
-      message: "holdpoint/D6: holdpoint.dev/delete-confirmed-by is written onto an existing object, by a person; create it without"
+      message: "holdpoint/D6: A new object cannot have the annotation holdpoint.dev/delete-confirmed-by, which confirms a deletion. Create the object without it."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1098,22 +1098,22 @@ spec:
       expression: "request.userInfo.username.replace('system:serviceaccount:holdpoint-runs-apply:', '')"
   validations:
     - expression: "request.operation != 'CREATE' || (variables.controller && object.type == 'holdpoint.dev/plan') || (variables.controller && object.type == 'holdpoint.dev/outputs' && object.metadata.name.startsWith('outputs-')) || (variables.controller && object.type == 'holdpoint.dev/log' && object.metadata.name.startsWith('log-')) || (object.type == 'holdpoint.dev/candidate' && object.metadata.name.startsWith('import-') && !request.userInfo.username.startsWith('system:serviceaccount:holdpoint-')) || (object.type == 'holdpoint.dev/state' && object.metadata.name.startsWith('recovered-') && (request.userInfo.username in ['${installer}'])) || (variables.apply && object.type in ['holdpoint.dev/state', 'holdpoint.dev/candidate', 'holdpoint.dev/log'])"
-      message: "holdpoint/D7: in holdpoint-state the controller stores plans and apply runs store states; people upload states with `holdpoint state import`; nobody else stores anything; put yours into a namespace of your own"
+      message: "holdpoint/D7: Only Holdpoint may create Secrets in holdpoint-state. To upload a state, run `holdpoint state import`. Store other Secrets in another namespace."
       reason: Forbidden
     - expression: "request.operation != 'CREATE' || !variables.apply || (object.metadata.?labels[?'holdpoint.dev/stack'].orValue('') == variables.stack && object.metadata.name.matches('^' + object.type.replace('holdpoint.dev/', '') + '-' + variables.stack.replace('.', '[.]') + '-[a-z0-9]+-[0-9]+$'))"
-      message: "holdpoint/D7: an apply run stores for its own stack alone; name the Secret TYPE-STACK-DIGEST-NUMBER and label it holdpoint.dev/stack=STACK"
+      message: "holdpoint/D7: An apply run may create Secrets only for its own stack. Name the Secret TYPE-STACK-DIGEST-NUMBER, and label it holdpoint.dev/stack=STACK."
       reason: Forbidden
     - expression: "request.operation != 'CREATE' || (object.?immutable.orValue(false) && size(object.metadata.?ownerReferences.orValue([])) == 0)"
-      message: "holdpoint/D7: a Secret in holdpoint-state is immutable and has no owner; set immutable and leave ownerReferences out"
+      message: "holdpoint/D7: A Secret in holdpoint-state must be immutable and have no owner. Set immutable to true, and remove ownerReferences."
       reason: Forbidden
     - expression: "request.operation != 'UPDATE' || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k]))) || ((request.userInfo.username == 'system:serviceaccount:holdpoint-system:attestor' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue()) && oldObject.?type.orValue('') == 'holdpoint.dev/state' && (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion', 'labels'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k]))) && [object.metadata.?labels.orValue({}), oldObject.metadata.?labels.orValue({})].all(o, o.all(k, k == 'holdpoint.dev/expired-at-fence' || object.metadata.?labels[?k] == oldObject.metadata.?labels[?k])))"
-      message: "holdpoint/D7: a Secret in holdpoint-state never changes; a new version is a new Secret"
+      message: "holdpoint/D7: A Secret in holdpoint-state cannot be changed. To return to an earlier state, run `holdpoint state restore`."
       reason: Forbidden
     - expression: "request.operation != 'CREATE' || !object.metadata.?labels[?'holdpoint.dev/expired-at-fence'].hasValue()"
-      message: "holdpoint/D7: only the attestor marks a state as expired; leave out the label holdpoint.dev/expired-at-fence"
+      message: "holdpoint/D7: Only the attestor may mark a state as expired. Remove the label holdpoint.dev/expired-at-fence."
       reason: Forbidden
     - expression: "request.operation != 'DELETE' || ((oldObject.?type.orValue('') in ['holdpoint.dev/plan', 'holdpoint.dev/candidate', 'holdpoint.dev/log'] || (oldObject.?type.orValue('') == 'holdpoint.dev/state' && oldObject.metadata.?labels[?'holdpoint.dev/expired-at-fence'].hasValue())) && (request.userInfo.username == 'system:serviceaccount:holdpoint-system:retention' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue()))"
-      message: "holdpoint/D7: only retention deletes in holdpoint-state: plans, logs, candidates, and states that the attestor marked as expired; set stateRetention in a ChangePolicy"
+      message: "holdpoint/D7: Only retention may delete Secrets in holdpoint-state, and a state only after the attestor has marked it as expired. To delete old states, set stateRetention in a ChangePolicy."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1156,10 +1156,10 @@ spec:
         scope: '*'
   validations:
     - expression: "!(oldObject.?status.?phase.orValue('') in ['Approved', 'Applying']) && (oldObject.?status.?phase.orValue('') != 'Applied' || oldObject.?status.?outcome.?merged.orValue('') != '' || ((oldObject.?spec.?targets.hasValue() || oldObject.?spec.?refresh.orValue('') == 'Only') && oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'Recorded' && c.status == 'True')))"
-      message: "holdpoint/D8: this change is Approved or Applying, or Applied and not merged yet: its stack would wait for it for ever. Withdraw it (spec.withdrawal) or wait for its end; an applied one that cannot be merged is merged by hand"
+      message: "holdpoint/D8: A change cannot be deleted while it is Approved, Applying, or Applied and not merged, because its stack would stay blocked. Withdraw it with `holdpoint cancel`, or wait until it ends. If it is applied and cannot be merged, merge it by hand."
       reason: Forbidden
     - expression: "!((request.userInfo.username == 'system:serviceaccount:holdpoint-system:retention' && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')) && request.userInfo.?extra['authentication.kubernetes.io/pod-uid'].hasValue())) || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'Recorded' && c.status == 'True')"
-      message: "holdpoint/D8: retention deletes a change only after the ledger has its end; wait for the condition Recorded"
+      message: "holdpoint/D8: Retention cannot delete a change before the ledger has recorded its end. Wait for the condition Recorded."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1213,7 +1213,7 @@ spec:
               && oldObject.spec.requester == request.userInfo.username
               && (has(object.spec.withdrawal)
                     || (dyn(oldObject).spec.?draft.orValue(false) && !dyn(object).spec.?draft.orValue(true)))))
-      message: "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own or mark them ready, nothing else. Put what you want done into a change: people review its plan, and Holdpoint applies it. Importing state is for people."
+      message: "holdpoint/A1: An agent may only create an InfrastructureChange, and withdraw its own or mark it ready. Propose this as a change, which people review and Holdpoint applies. Only a person may import a state."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1273,30 +1273,30 @@ spec:
         request.operation != 'CREATE'
           || object.spec.requester == request.userInfo.username
           || (variables.controller && object.spec.requester.matches('^forge:.+:[^:]+$'))
-      message: "holdpoint/A2: spec.requester must be your own user name, as `kubectl auth whoami` prints it; write that one"
+      message: "holdpoint/A2: spec.requester must be your own user name. Use the name that `kubectl auth whoami` prints."
       reason: Forbidden
     - expression: request.operation != 'CREATE' || variables.controller || !object.spec.requester.startsWith('forge:')
-      message: "holdpoint/A2: requesters of the form forge:… are for pushed branches, written by the controller; leave the field to it"
+      message: "holdpoint/A2: Only the operator may name a requester that starts with forge:. Set spec.requester to your own user name."
       reason: Forbidden
     - expression: request.operation != 'CREATE' || variables.controller || !(variables.pullRequest || variables.unapplied)
-      message: "holdpoint/A2: only Holdpoint creates changes with source.pullRequest or source.unapplied; use source.git or source.files"
+      message: "holdpoint/A2: Only the operator may create a change with source.pullRequest or source.unapplied. Use source.git or source.files."
       reason: Forbidden
     - expression: |-
         request.operation != 'CREATE' || !variables.controller
           || (object.spec.requester.startsWith('forge:') ? variables.pullRequest : variables.unapplied)
-      message: "holdpoint/A2: the controller creates a change only for a pull request, in its author's name, or for unapplied commits, in its own; create other changes as an agent"
+      message: "holdpoint/A2: The operator may create a change only for a pull request, in its author's name, or for unapplied commits, in its own. Create other changes as an agent."
       reason: Forbidden
     - expression: |-
         request.operation != 'UPDATE' || !variables.controller
           || ((variables.pullRequest || variables.unapplied) && has(object.spec.withdrawal))
         || (variables.pullRequest && oldObject.spec.?draft.orValue(false) && !object.spec.?draft.orValue(true))
-      message: "holdpoint/A2: the controller updates a change only to withdraw one that it created, or to mark it ready; ask the requester to set spec.withdrawal"
+      message: "holdpoint/A2: The operator may only withdraw a change that it created, or mark it ready. Ask the requester to set spec.withdrawal."
       reason: Forbidden
     - expression: "variables.controller || (size(object.metadata.?ownerReferences.orValue([])) == 0 && size(object.metadata.?finalizers.orValue([])) == 0)"
-      message: "holdpoint/A2: a change has no ownerReferences and no finalizers; leave them out"
+      message: "holdpoint/A2: A change cannot have ownerReferences or finalizers. Remove them."
       reason: Forbidden
     - expression: variables.controller || !variables.reserved
-      message: "holdpoint/A2: annotations and labels of holdpoint.dev/ are reserved; leave them out"
+      message: "holdpoint/A2: Annotations and labels that start with holdpoint.dev/ are reserved. Use another prefix."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1357,24 +1357,24 @@ spec:
       expression: variables.from + '>' + variables.to
   validations:
     - expression: variables.controller || variables.attestor || variables.apply
-      message: "holdpoint/F5: the status of a change is written by the controller, the attestor and the apply run of its stack; approve with a signed tag, not with a status"
+      message: "holdpoint/F5: Only the operator, the attestor and the stack's apply run may update the status of a change. To approve it, use its pull request or `holdpoint approve`."
       reason: Forbidden
     - expression: "!variables.moves || (variables.controller && variables.edge in ['>Pending', 'Pending>Open', 'Open>Planning', 'Planning>AwaitingApproval', 'Planning>Reviewed', 'Reviewed>Planning', 'Planning>Drafted', 'Drafted>Planning', 'Pending>Refused', 'Open>Refused', 'Planning>Refused', 'Planning>Failed', 'Refused>Planning', 'AwaitingApproval>Planning', 'Approved>Planning', 'Rejected>Planning', 'Pending>Withdrawn', 'Pending>Superseded', 'Pending>Expired', 'Pending>Merged', 'Open>Withdrawn', 'Open>Superseded', 'Open>Expired', 'Open>Merged', 'Planning>Withdrawn', 'Planning>Superseded', 'Planning>Expired', 'Planning>Merged', 'Refused>Withdrawn', 'Refused>Superseded', 'Refused>Expired', 'Refused>Merged', 'Reviewed>Withdrawn', 'Reviewed>Superseded', 'Reviewed>Expired', 'Reviewed>Merged', 'Drafted>Withdrawn', 'Drafted>Superseded', 'Drafted>Expired', 'Drafted>Merged', 'AwaitingApproval>Withdrawn', 'AwaitingApproval>Superseded', 'AwaitingApproval>Expired', 'AwaitingApproval>Merged', 'Rejected>Withdrawn', 'Rejected>Superseded', 'Rejected>Expired', 'Rejected>Merged', 'Approved>Withdrawn', 'Approved>Superseded', 'Approved>Expired', 'Approved>Merged']) || (variables.attestor && variables.edge in ['AwaitingApproval>Approved', 'AwaitingApproval>Rejected', 'Rejected>AwaitingApproval', 'Rejected>Planning', 'Approved>Failed', 'Applying>Failed']) || (variables.apply && variables.edge in ['Approved>Applying', 'Applying>Applied', 'Applying>Failed'])"
-      message: "holdpoint/F5: this writer may not move a change from its phase to that one; people vote in Git, and the roles move it"
+      message: "holdpoint/F5: This component may not make this phase transition. Approve, reject or withdraw the change, and Holdpoint updates the phase."
       reason: Forbidden
     - expression: |-
         variables.edge != 'Rejected>Planning' || variables.attestor
           || object.?status.?round.orValue(0) > oldObject.?status.?round.orValue(0)
-      message: "holdpoint/F5: a rejected round is not planned again; a new round must begin"
+      message: "holdpoint/F5: A rejected round cannot be planned again. Raise status.round to start a new one."
       reason: Forbidden
     - expression: variables.attestor || (object.?status.?approval == oldObject.?status.?approval && object.?status.?votes == oldObject.?status.?votes && object.?status.?stop == oldObject.?status.?stop && object.?status.?rejections == oldObject.?status.?rejections)
-      message: "holdpoint/F5: of the status, approval, votes, stop, rejections are written by the attestor alone; open, approve or withdraw a change instead"
+      message: "holdpoint/F5: Only the attestor may set status.approval, status.votes, status.stop, status.rejections. Propose, approve or withdraw the change instead."
       reason: Forbidden
     - expression: variables.controller || (object.?status.?branch == oldObject.?status.?branch && object.?status.?baseCommit == oldObject.?status.?baseCommit && object.?status.?plan == oldObject.?status.?plan && object.?status.?round == oldObject.?status.?round && object.?status.?run == oldObject.?status.?run && object.?status.?findings == oldObject.?status.?findings && object.?status.?tier == oldObject.?status.?tier && object.?status.?summary == oldObject.?status.?summary && object.?status.?diff == oldObject.?status.?diff && object.?status.?draft == oldObject.?status.?draft && object.?status.?pullRequest == oldObject.?status.?pullRequest)
-      message: "holdpoint/F5: of the status, branch, baseCommit, plan, round, run, findings, tier, summary, diff, draft, pullRequest are written by the controller alone; open, approve or withdraw a change instead"
+      message: "holdpoint/F5: Only the operator may set status.branch, status.baseCommit, status.plan, status.round, status.run, status.findings, status.tier, status.summary, status.diff, status.draft, status.pullRequest. Propose, approve or withdraw the change instead."
       reason: Forbidden
     - expression: variables.apply || (object.?status.?order == oldObject.?status.?order && object.?status.?progress == oldObject.?status.?progress)
-      message: "holdpoint/F5: of the status, order, progress are written by the apply run alone; open, approve or withdraw a change instead"
+      message: "holdpoint/F5: Only the apply run may set status.order, status.progress. Propose, approve or withdraw the change instead."
       reason: Forbidden
     - expression: |-
         !variables.apply
@@ -1385,10 +1385,10 @@ spec:
               && object.?status.?order == oldObject.?status.?order
               && object.?status.?progress == oldObject.?status.?progress
             && object.?status.?outcome == oldObject.?status.?outcome)
-      message: "holdpoint/F5: only the apply pod that claimed the order (status.order.podUid) writes on; wait for its end"
+      message: "holdpoint/F5: Only the apply pod in status.order.podUid may report on this apply. Wait until that pod has finished."
       reason: Forbidden
     - expression: object.?status.?outcome == oldObject.?status.?outcome || variables.apply || (variables.attestor && variables.to == 'Failed') || (variables.controller && variables.edge == 'Planning>Failed') || (variables.controller && variables.from == 'Applied' && object.?status.?outcome.?result == oldObject.?status.?outcome.?result && object.?status.?outcome.?message == oldObject.?status.?outcome.?message && object.?status.?outcome.?serialBefore == oldObject.?status.?outcome.?serialBefore && object.?status.?outcome.?serialAfter == oldObject.?status.?outcome.?serialAfter && object.?status.?outcome.?orphans == oldObject.?status.?outcome.?orphans)
-      message: "holdpoint/F5: the outcome is written by the apply run, or by the attestor when that is gone; the controller adds only the merge"
+      message: "holdpoint/F5: Only the apply run may set status.outcome, or the attestor if that run is lost; the operator may only add the merge or a failed plan. Wait for them to report the result."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1449,13 +1449,13 @@ spec:
       expression: "(has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && variables.said.startsWith(string(oldObject.?status.?fence.orValue(0)) + ':') && variables.said != string(oldObject.?status.?fence.orValue(0)) + ':' + request.userInfo.username && !object.?status.?lock.hasValue() && object.?status.?fence == oldObject.?status.?fence && object.?status.?lastOrder == oldObject.?status.?lastOrder && object.?status.?lineage == oldObject.?status.?lineage && object.?status.?current == oldObject.?status.?current && object.?status.?established == oldObject.?status.?established && object.?status.?unmerged == oldObject.?status.?unmerged && object.?status.?ledger == oldObject.?status.?ledger"
   validations:
     - expression: variables.apply || variables.tidies || variables.unlocks || variables.recovers
-      message: "holdpoint/L2: lock and state are written by the apply pod that holds the lock, under its stack's own account; the attestor may only clear the holder, clear unmerged and raise the ledger head. To free a lock by force takes two people of the group holdpoint-breakglass: one annotates this object with holdpoint.dev/unlock-confirmed-by=<fence>:<their own user name>, another one clears status.lock"
+      message: "holdpoint/L2: Only the apply pod that holds the lock may update a stack's lock and state. Freeing a lock by force requires two people of the group holdpoint-breakglass: see `holdpoint state unlock --help`. By hand, one annotates this object with holdpoint.dev/unlock-confirmed-by=<fence>:<their own user name>, and the other clears status.lock."
       reason: Forbidden
     - expression: variables.attestor || object.?status.?ledger == oldObject.?status.?ledger
-      message: "holdpoint/L2: the ledger head is raised by the attestor alone; it follows the branch holdpoint-ledger"
+      message: "holdpoint/L2: Only the attestor may update status.ledger, which follows the branch holdpoint-ledger. Leave that field unchanged."
       reason: Forbidden
     - expression: variables.attestor || object.?status.?recovery == oldObject.?status.?recovery
-      message: "holdpoint/L2: only the attestor sets status.recovery, from a signed takeover; see docs/operate/disaster-recovery.md"
+      message: "holdpoint/L2: Only the attestor may set status.recovery, from a signed takeover. To recover a stack, see docs/operate/disaster-recovery.md."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1502,7 +1502,7 @@ spec:
       expression: "object.metadata.?annotations['holdpoint.dev/unlock-confirmed-by'].orValue('')"
   validations:
     - expression: "variables.said == '' || (oldObject != null && variables.said == oldObject.metadata.?annotations['holdpoint.dev/unlock-confirmed-by'].orValue('')) || (oldObject != null && (has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'holdpoint-breakglass')) && oldObject.?status.?lock.hasValue() && variables.said == string(oldObject.?status.?fence.orValue(0)) + ':' + request.userInfo.username)"
-      message: "holdpoint/L3: holdpoint.dev/unlock-confirmed-by is <fence>:<your own user name>, written by a person of the group holdpoint-breakglass while the lock is held; the fence is status.fence"
+      message: "holdpoint/L3: Only a member of the group holdpoint-breakglass may set holdpoint.dev/unlock-confirmed-by, and only while the stack is locked. Set it to <status.fence>:<your own user name>."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1584,10 +1584,10 @@ spec:
                 r.?apiGroups.orValue([]) == ['rbac.authorization.k8s.io']))
   validations:
     - expression: "variables.attestor || variables.installation || (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
-      message: "holdpoint/P1: grants are written and dropped by the attestor alone, after it verified the signed votes; approve the change in Git"
+      message: "holdpoint/P1: Only the attestor may change Roles and RoleBindings in this namespace, because they permit applies. To get a plan applied, have people approve its change."
       reason: Forbidden
     - expression: "!variables.attestor || (request.namespace == 'holdpoint-approvals' && (variables.gone ? !oldObject.metadata.name.startsWith('holdpoint-') : request.operation == 'CREATE' && variables.grant && !object.metadata.name.startsWith('holdpoint-')))"
-      message: "holdpoint/P1: a grant is one Role and one RoleBinding of one name, for one plan of one round, and never changes; have people approve the change in Git, and it writes one"
+      message: "holdpoint/P1: The attestor may only create or delete a grant: one Role and one RoleBinding with the same name, for one plan. To get a new grant, have people approve the change."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1682,16 +1682,16 @@ spec:
             .map(e, string(e.key) + ':' + string(e.operator) + ':' + e.?values.orValue([]).map(v, string(v)).join('|')).join('+'))
   validations:
     - expression: '!variables.starts || variables.controller || (variables.attestor && variables.kind == ''render'')'
-      message: "holdpoint/R1: runs are started by the controller, and render runs by the attestor as well; open an InfrastructureChange"
+      message: "holdpoint/R1: Only the operator may create Jobs in this namespace, and the attestor those that render a plan. Propose a change to start a run, or use another namespace for your own Job."
       reason: Forbidden
     - expression: "request.operation != 'UPDATE' || (object.spec == oldObject.spec && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && object.metadata.?labels.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || oldObject.metadata.?labels.orValue({})[?k] == object.metadata.?labels.orValue({})[?k]) && oldObject.metadata.?labels.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || k in object.metadata.?labels.orValue({})) && object.metadata.?annotations.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || oldObject.metadata.?annotations.orValue({})[?k] == object.metadata.?annotations.orValue({})[?k]) && oldObject.metadata.?annotations.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || k in object.metadata.?annotations.orValue({})) && (object.metadata.?finalizers == oldObject.metadata.?finalizers || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:job-controller', 'system:serviceaccount:kube-system:generic-garbage-collector'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))))"
-      message: "holdpoint/R1: a run never changes; the next attempt is another Job"
+      message: "holdpoint/R1: A run's Job cannot be changed. To end the run, withdraw its change with `holdpoint cancel`, or see `holdpoint stop --help`."
       reason: Forbidden
     - expression: "request.operation != 'UPDATE' || object.?status == oldObject.?status || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:job-controller'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))"
-      message: "holdpoint/R1: how a run fares is said by the job controller; wait for it"
+      message: "holdpoint/R1: Only the Job controller may update the status of a run's Job. Wait for the run to finish."
       reason: Forbidden
     - expression: request.operation != 'DELETE' || variables.kind != 'apply' || variables.controller
-      message: "holdpoint/R1: an apply run is removed by the controller, when its end is in the ledger; withdraw the change instead"
+      message: "holdpoint/R1: Only the operator may delete an apply's Job, which it does once the ledger has the outcome. To end the apply, see `holdpoint stop --help`."
       reason: Forbidden
     - expression: |-
         !variables.starts || (object.spec.?backoffLimit.orValue(6) == 0
@@ -1699,7 +1699,7 @@ spec:
           && object.spec.?parallelism.orValue(1) == 1
           && object.spec.?podReplacementPolicy.orValue('') == 'Failed'
           && (variables.kind != 'apply' || !has(object.spec.activeDeadlineSeconds)))
-      message: "holdpoint/R1: a run is one pod, tried once, and an apply has no deadline; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's Job must have one pod and no retries, and an apply must have no deadline. Exclude Holdpoint's namespaces from any webhook that changes Jobs."
       reason: Forbidden
     - expression: |-
         variables.notes.all(k, variables.notes[k].matches({'holdpoint.dev/desk': '^https://([0-9.]+|[[][0-9a-f:.]+[]]):[0-9]{1,5}$',
@@ -1708,12 +1708,12 @@ spec:
          'holdpoint.dev/tools': '^sha256:[0-9a-f]{64}$',
          'holdpoint.dev/order': '^[1-9][0-9]{0,17}$',
          'holdpoint.dev/change': '^[a-z0-9.-]+/[a-z0-9.-]+$'}[?k].orValue('.*')))
-      message: "holdpoint/R1: this is no run of Holdpoint: its annotations name a run endpoint by address and pin, and an order by number; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's holdpoint.dev/ annotations must be well formed, with an IP address as the endpoint. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || (c.image in ['${image}']&& !has(c.command) && c.?args.orValue([])
         == ['run', string(variables.kind), '--as', string(c.name == 'engine-run' ? 'wrapper' : c.name)]))
-      message: "holdpoint/R1: this is no run of Holdpoint: companion, render and engine-run have the installed image, by digest, and its arguments; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: The containers companion, render and engine-run must use the installed image, by digest, with its standard arguments. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']|| (c.name == 'tools' && !has(c.args)
@@ -1725,12 +1725,12 @@ spec:
            ['/bin/cp', '/engine/tofu', '/etc/hostname', '/engine-volume/'],
            ['/bin/cp', '/engine/terraform', '/etc/hostname', '/engine-volume/'],
            ['/bin/cp', '-R', '/providers/.', '/providers-volume/']]))
-      message: "holdpoint/R1: this is no run of Holdpoint: every other container is engine, tools or provider-*, an image by digest that copies its files and does nothing else; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run cannot have extra containers, other than engine, tools and provider-*, which only copy files from an image pinned by digest. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !has(c.envFrom) && !has(c.lifecycle) && !has(c.workingDir)
           && !has(c.livenessProbe) && !has(c.readinessProbe) && !has(c.startupProbe))
-      message: "holdpoint/R1: this is no run of Holdpoint: nothing else runs in its containers: no probes, no hooks, no environment from elsewhere; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's containers cannot have probes, lifecycle hooks, envFrom or workingDir. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.?env.orValue([]).all(e, (c.name in ['companion', 'render', 'engine-run'] && ((e.name in {'AWS_ROLE_ARN': '^arn:aws[a-z-]*:iam::[0-9]+:role/[A-Za-z0-9+=,.@_/-]+$',
@@ -1765,7 +1765,7 @@ spec:
          'HOLDPOINT_TOOLS': "metadata.annotations['holdpoint.dev/tools']",
          'HOLDPOINT_ORDER': "metadata.annotations['holdpoint.dev/order']",
          'HOLDPOINT_PLAN_DIGEST': "metadata.annotations['holdpoint.dev/plan-digest']"}[?e.name].orValue('-')))))
-      message: "holdpoint/R1: this is no run of Holdpoint: the environment is the sidecar's, from the pod itself, and the installed pin and key; other containers have only the installed proxy and authorities; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's containers cannot have extra environment variables, or values other than the installed ones. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.volumes.all(v, has(v.projected) ? v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name == 'api-token' ? variables.kind == 'apply' && (has(s.serviceAccountToken) ? s.serviceAccountToken.?audience.orValue('') == ''
@@ -1779,7 +1779,7 @@ spec:
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
          'provider-downloads': '/provider-downloads', 'tools': '/tools',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'})
-      message: "holdpoint/R1: this is no run of Holdpoint: its volumes are memory, disk, and tokens for its run endpoint and its cloud; it mounts no Secret; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run can have only Holdpoint's emptyDir volumes and projected tokens, and cannot mount a Secret. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || c.?volumeMounts.orValue([]).all(m, !has(m.subPath) && !has(m.subPathExpr) && ({'work': '/work', 'companion': '/companion', 'git-objects': '/git-objects',
@@ -1793,21 +1793,21 @@ spec:
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
          'provider-downloads': '/provider-downloads', 'tools': '/tools',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'}) && (m.mountPath.startsWith('/var/run/secrets/') && !m.mountPath.contains('..'))))))
-      message: "holdpoint/R1: this is no run of Holdpoint: each volume has its place; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's volumes must be mounted at their standard paths, without subPath. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name == 'companion' || c.?volumeMounts.orValue([]).all(m,
           !(m.name in ['handover-token', 'api-token', 'git-objects', 'companion'])
             && (!(m.name.startsWith('own-') || m.name.startsWith('tmp-'))
               || m.name.endsWith('-' + c.name))))
-      message: "holdpoint/R1: this is no run of Holdpoint: tokens and what Git gave are the sidecar's alone, and no container reaches another one's own; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: Only a run's sidecar may mount the Kubernetes tokens and the Git objects, and no container may mount another's private volume. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']
           || c.?volumeMounts.orValue([]).all(m,
             [m.name, m.mountPath] in (c.name == 'tools' ? [['tools', '/tools-volume']]
                : [['engine', '/engine-volume'], ['providers', '/providers-volume']])))
-      message: "holdpoint/R1: this is no run of Holdpoint: what brings files sees the volume that it fills, and nothing else; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A container that copies an engine, tools or providers may mount only the volume that it fills. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         size(variables.containers) == 0 || (
@@ -1822,13 +1822,13 @@ spec:
           && !has(variables.pod.spec.dnsConfig)
           && (variables.kind != 'apply' || (!has(variables.pod.spec.activeDeadlineSeconds)
             && variables.pod.spec.?terminationGracePeriodSeconds.orValue(0) >= 120)))
-      message: "holdpoint/R1: this is no run of Holdpoint: its pod mounts no token by itself, is tried once, shares no processes and nothing of its node, asks the cluster for addresses, finds its node by the scheduler, and an apply has the time it needs; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A run's pod cannot automount a token, restart, share processes, use host namespaces or ports, or set nodeName, hostAliases or dnsConfig, and an apply needs a grace period of at least 120 seconds and no deadline. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         size(variables.containers) == 0 || variables.kind == 'apply'
           || variables.pod.spec.?serviceAccountName.orValue('') == (variables.kind == 'render' ? 'render'
             : variables.pod.?metadata.?labels[?'holdpoint.dev/stack'].orValue('-'))
-      message: "holdpoint/R1: this is no run of Holdpoint: a render run works under the account that may do nothing, and a plan run under that of its stack; open a change, and the controller starts its runs"
+      message: "holdpoint/R1: A render run must use the service account render, and a plan run that of its stack. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         size(variables.containers) == 0 || (
@@ -1842,7 +1842,7 @@ spec:
           && size(variables.placed) == size(variables.placement.filter(p, p != 'autopilot'))
           && variables.placed.all(p, p in variables.placement)
           && variables.placement.all(p, p == 'autopilot' || p in variables.placed))
-      message: "holdpoint/R1: a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set autopilot on GKE Autopilot (docs/install/cluster-settings.md)"
+      message: "holdpoint/R1: A run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens. Set the chart values runs.nodeSelector and runs.affinity, or autopilot on GKE Autopilot; see docs/install/cluster-settings.md."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1924,10 +1924,10 @@ spec:
             .map(e, string(e.key) + ':' + string(e.operator) + ':' + e.?values.orValue([]).map(v, string(v)).join('|')).join('+'))
   validations:
     - expression: "!variables.starts || ((request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:job-controller'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) && object.metadata.?ownerReferences.orValue([]).exists_one(o, o.?controller.orValue(false)) && object.metadata.?ownerReferences.orValue([]).all(o, o.kind == 'Job'))"
-      message: "holdpoint/R2: pods of runs are made by the job controller, for Jobs that the controller started; open a change"
+      message: "holdpoint/R2: Only the Job controller may create pods in this namespace, for Holdpoint's Jobs. Propose a change to start a run, or use another namespace for your own pod."
       reason: Forbidden
     - expression: "variables.starts || (object.spec == oldObject.spec && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && object.metadata.?labels.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || oldObject.metadata.?labels.orValue({})[?k] == object.metadata.?labels.orValue({})[?k]) && oldObject.metadata.?labels.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || k in object.metadata.?labels.orValue({})) && object.metadata.?annotations.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || oldObject.metadata.?annotations.orValue({})[?k] == object.metadata.?annotations.orValue({})[?k]) && oldObject.metadata.?annotations.orValue({}).all(k, !(k.startsWith('holdpoint.dev/') || k.startsWith('batch.kubernetes.io/')) || k in object.metadata.?annotations.orValue({})) && (object.metadata.?finalizers == oldObject.metadata.?finalizers || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:job-controller', 'system:serviceaccount:kube-system:generic-garbage-collector'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))))"
-      message: "holdpoint/R2: the pod of a run never changes; withdraw the change to end it"
+      message: "holdpoint/R2: A run's pod cannot be changed. To end the run, withdraw its change with `holdpoint cancel`, or see `holdpoint stop --help`."
       reason: Forbidden
     - expression: |-
         variables.notes.all(k, variables.notes[k].matches({'holdpoint.dev/desk': '^https://([0-9.]+|[[][0-9a-f:.]+[]]):[0-9]{1,5}$',
@@ -1936,12 +1936,12 @@ spec:
          'holdpoint.dev/tools': '^sha256:[0-9a-f]{64}$',
          'holdpoint.dev/order': '^[1-9][0-9]{0,17}$',
          'holdpoint.dev/change': '^[a-z0-9.-]+/[a-z0-9.-]+$'}[?k].orValue('.*')))
-      message: "holdpoint/R2: this is no run of Holdpoint: its annotations name a run endpoint by address and pin, and an order by number; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: A run's holdpoint.dev/ annotations must be well formed, with an IP address as the endpoint. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || (c.image in ['${image}']&& !has(c.command) && c.?args.orValue([])
         == ['run', string(variables.kind), '--as', string(c.name == 'engine-run' ? 'wrapper' : c.name)]))
-      message: "holdpoint/R2: this is no run of Holdpoint: companion, render and engine-run have the installed image, by digest, and its arguments; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: The containers companion, render and engine-run must use the installed image, by digest, with its standard arguments. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']|| (c.name == 'tools' && !has(c.args)
@@ -1953,12 +1953,12 @@ spec:
            ['/bin/cp', '/engine/tofu', '/etc/hostname', '/engine-volume/'],
            ['/bin/cp', '/engine/terraform', '/etc/hostname', '/engine-volume/'],
            ['/bin/cp', '-R', '/providers/.', '/providers-volume/']]))
-      message: "holdpoint/R2: this is no run of Holdpoint: every other container is engine, tools or provider-*, an image by digest that copies its files and does nothing else; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: A run cannot have extra containers, other than engine, tools and provider-*, which only copy files from an image pinned by digest. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !has(c.envFrom) && !has(c.lifecycle) && !has(c.workingDir)
           && !has(c.livenessProbe) && !has(c.readinessProbe) && !has(c.startupProbe))
-      message: "holdpoint/R2: this is no run of Holdpoint: nothing else runs in its containers: no probes, no hooks, no environment from elsewhere; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: A run's containers cannot have probes, lifecycle hooks, envFrom or workingDir. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.?env.orValue([]).all(e, (c.name in ['companion', 'render', 'engine-run'] && ((e.name in {'AWS_ROLE_ARN': '^arn:aws[a-z-]*:iam::[0-9]+:role/[A-Za-z0-9+=,.@_/-]+$',
@@ -1993,7 +1993,7 @@ spec:
          'HOLDPOINT_TOOLS': "metadata.annotations['holdpoint.dev/tools']",
          'HOLDPOINT_ORDER': "metadata.annotations['holdpoint.dev/order']",
          'HOLDPOINT_PLAN_DIGEST': "metadata.annotations['holdpoint.dev/plan-digest']"}[?e.name].orValue('-')))))
-      message: "holdpoint/R2: this is no run of Holdpoint: the environment is the sidecar's, from the pod itself, and the installed pin and key; other containers have only the installed proxy and authorities; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: A run's containers cannot have extra environment variables, or values other than the installed ones. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.volumes.all(v, has(v.projected) ? v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name == 'api-token' ? variables.kind == 'apply' && (has(s.serviceAccountToken) ? s.serviceAccountToken.?audience.orValue('') == ''
@@ -2007,7 +2007,7 @@ spec:
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
          'provider-downloads': '/provider-downloads', 'tools': '/tools',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'})
-      message: "holdpoint/R2: this is no run of Holdpoint: its volumes are memory, disk, and tokens for its run endpoint and its cloud; it mounts no Secret; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: A run can have only Holdpoint's emptyDir volumes and projected tokens, and cannot mount a Secret. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || c.?volumeMounts.orValue([]).all(m, !has(m.subPath) && !has(m.subPathExpr) && ({'work': '/work', 'companion': '/companion', 'git-objects': '/git-objects',
@@ -2021,21 +2021,21 @@ spec:
          'engine': '/engine', 'providers': '/providers', 'own-engine-run': '/engine-own', 'own-render': '/engine-own',
          'provider-downloads': '/provider-downloads', 'tools': '/tools',
          'tmp-companion': '/tmp', 'tmp-engine-run': '/tmp', 'tmp-render': '/tmp'}) && (m.mountPath.startsWith('/var/run/secrets/') && !m.mountPath.contains('..'))))))
-      message: "holdpoint/R2: this is no run of Holdpoint: each volume has its place; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: A run's volumes must be mounted at their standard paths, without subPath. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name == 'companion' || c.?volumeMounts.orValue([]).all(m,
           !(m.name in ['handover-token', 'api-token', 'git-objects', 'companion'])
             && (!(m.name.startsWith('own-') || m.name.startsWith('tmp-'))
               || m.name.endsWith('-' + c.name))))
-      message: "holdpoint/R2: this is no run of Holdpoint: tokens and what Git gave are the sidecar's alone, and no container reaches another one's own; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: Only a run's sidecar may mount the Kubernetes tokens and the Git objects, and no container may mount another's private volume. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']
           || c.?volumeMounts.orValue([]).all(m,
             [m.name, m.mountPath] in (c.name == 'tools' ? [['tools', '/tools-volume']]
                : [['engine', '/engine-volume'], ['providers', '/providers-volume']])))
-      message: "holdpoint/R2: this is no run of Holdpoint: what brings files sees the volume that it fills, and nothing else; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: A container that copies an engine, tools or providers may mount only the volume that it fills. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         size(variables.containers) == 0 || (
@@ -2050,13 +2050,13 @@ spec:
           && !has(variables.pod.spec.dnsConfig)
           && (variables.kind != 'apply' || (!has(variables.pod.spec.activeDeadlineSeconds)
             && variables.pod.spec.?terminationGracePeriodSeconds.orValue(0) >= 120)))
-      message: "holdpoint/R2: this is no run of Holdpoint: its pod mounts no token by itself, is tried once, shares no processes and nothing of its node, asks the cluster for addresses, finds its node by the scheduler, and an apply has the time it needs; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: A run's pod cannot automount a token, restart, share processes, use host namespaces or ports, or set nodeName, hostAliases or dnsConfig, and an apply needs a grace period of at least 120 seconds and no deadline. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         size(variables.containers) == 0 || variables.kind == 'apply'
           || variables.pod.spec.?serviceAccountName.orValue('') == (variables.kind == 'render' ? 'render'
             : variables.pod.?metadata.?labels[?'holdpoint.dev/stack'].orValue('-'))
-      message: "holdpoint/R2: this is no run of Holdpoint: a render run works under the account that may do nothing, and a plan run under that of its stack; open a change, and the controller starts its runs"
+      message: "holdpoint/R2: A render run must use the service account render, and a plan run that of its stack. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         size(variables.containers) == 0 || (
@@ -2070,7 +2070,7 @@ spec:
           && size(variables.placed) == size(variables.placement.filter(p, p != 'autopilot'))
           && variables.placed.all(p, p in variables.placement)
           && variables.placement.all(p, p == 'autopilot' || p in variables.placed))
-      message: "holdpoint/R2: a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set autopilot on GKE Autopilot (docs/install/cluster-settings.md)"
+      message: "holdpoint/R2: A run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its node gets its tokens. Set the chart values runs.nodeSelector and runs.affinity, or autopilot on GKE Autopilot; see docs/install/cluster-settings.md."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2149,10 +2149,10 @@ spec:
       expression: "variables.was.?status.?phase.orValue('') in ['Succeeded', 'Failed']"
   validations:
     - expression: request.operation == 'UPDATE' || !variables.hurries || variables.ended || variables.attestor || variables.kubernetes
-      message: "holdpoint/R2B: an apply is running in this pod, and deleting it could leave resources that are in no state. To end the apply, comment `/holdpoint stop` on its pull request, or see `holdpoint stop --help`"
+      message: "holdpoint/R2B: An apply is running in this pod, and deleting it could leave resources that are in no state. To end the apply, comment `/holdpoint stop` on its pull request, or see `holdpoint stop --help`."
       reason: Forbidden
     - expression: request.operation != 'UPDATE' || variables.kubernetes || (variables.now.?status.?phase == variables.was.?status.?phase && variables.now.?status.?containerStatuses == variables.was.?status.?containerStatuses && variables.now.?status.?initContainerStatuses == variables.was.?status.?initContainerStatuses)
-      message: "holdpoint/R2B: how an apply's pod fares is said by its node; look at the node"
+      message: "holdpoint/R2B: Only the node and Kubernetes controllers may update the status of an apply's pod. If the pod is stuck, check its node."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2229,13 +2229,13 @@ spec:
           : variables.run.spec.template.spec.?serviceAccountName.orValue('')
   validations:
     - expression: "authorizer.serviceAccount('holdpoint-approvals', 'approved-plans').group('holdpoint.dev').resource('approvedplans').namespace('holdpoint-approvals').name(variables.grant).check('apply').allowed()"
-      message: "holdpoint/R3: the attestor has granted no such order: this plan of this round of this change is not approved for this stack; have people approve it in Git"
+      message: "holdpoint/R3: This apply cannot start, because the attestor has not granted this plan for this change, round and stack. Have people approve the change."
       reason: Forbidden
     - expression: "!authorizer.serviceAccount('holdpoint-approvals', 'approved-plans').group('holdpoint.dev').resource('approvedplans').namespace('holdpoint-none').name(variables.grant).check('apply').allowed()"
-      message: "holdpoint/R3: the account approved-plans is allowed everything everywhere, so that a grant means nothing; find and delete the binding that names it"
+      message: "holdpoint/R3: No apply can start, because RBAC gives the service account approved-plans access to every plan. Find and delete the ClusterRoleBinding that includes it."
       reason: Forbidden
     - expression: "variables.account == variables.about[?'holdpoint.dev/stack'].orValue('none')"
-      message: "holdpoint/R3: an apply run works under its own stack's account; open a change, and the controller starts it"
+      message: "holdpoint/R3: An apply run must use the service account of its own stack. Propose a change, and the operator starts its runs."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2341,20 +2341,20 @@ spec:
       expression: "variables.spec.?serviceAccountName.orValue('') == 'controller' ? 'operator' : variables.spec.?serviceAccountName.orValue('')"
   validations:
     - expression: "!(variables.kind in ['deployments', 'cronjobs']) || variables.same || (request.userInfo.username in ['${installer}'])"
-      message: "holdpoint/R4: what runs in holdpoint-system is installed, changed and restarted by the installer alone; have it install what you want changed"
+      message: "holdpoint/R4: Only the installer may create, change, scale or restart workloads in holdpoint-system. Ask the installer to make this change."
       reason: Forbidden
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/R4: what runs in holdpoint-system is not deleted, not by the installer either; have it scale it to 0 (kubectl scale), or see docs/install/uninstall.md"
+      message: "holdpoint/R4: Deployments in holdpoint-system cannot be deleted, even by the installer. The installer can stop one with `kubectl scale --replicas=0`. To remove Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
     - expression: "variables.kind in ['deployments', 'cronjobs'] || variables.same || variables.made"
-      message: "holdpoint/R4: pods in holdpoint-system are made by Kubernetes from what the installer installed, and never change: whoever runs one there is the attestor; run yours in another namespace"
+      message: "holdpoint/R4: Only Kubernetes may create or change pods and their controllers in holdpoint-system, because a pod there could act as the attestor. Run your workload in another namespace."
       reason: Forbidden
     - expression: |-
         !has(variables.spec.initContainers) && variables.containers.all(c, c.image in ['${image}']       && c.?args.orValue([]) == [c.name == 'provider-cache' ? 'provider-cache' : string(variables.program)]
         && !has(c.command) && !has(c.workingDir) && !has(c.lifecycle)
         && !c.?livenessProbe.?exec.hasValue() && !c.?readinessProbe.?exec.hasValue()
         && !c.?startupProbe.?exec.hasValue())
-      message: "holdpoint/R4: pods in holdpoint-system have the installed image, by digest, and the program of their account; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system must run the installed image, by digest, with their service account's program and no init containers, hooks or exec probes. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, !has(c.envFrom) && c.?env.orValue([]).all(e, e.name in ['POD_IP', 'POD_NAME'] || (e.name in {'AWS_ROLE_ARN': '^arn:aws[a-z-]*:iam::[0-9]+:role/[A-Za-z0-9+=,.@_/-]+$',
@@ -2378,7 +2378,7 @@ spec:
          'AZURE_FEDERATED_TOKEN_FILE': '^/var/run/secrets/azure/tokens/azure-identity-token$',
          'AZURE_AUTHORITY_HOST':
            '^https://login[.](microsoftonline[.](com|us)|partner[.]microsoftonline[.]cn|chinacloudapi[.]cn)/?$'}[e.name])) || (!has(e.valueFrom) && (e.name == 'HOLDPOINT_EXTRA_CAS' || e.name + '=' + e.?value.orValue('') in ['${outbound}'])) || (!has(e.valueFrom) && (e.name in ['HOLDPOINT_IMAGE_PULL_POLICY', 'HOLDPOINT_STANDBY_STACKS', 'HOLDPOINT_CUSTODY_MEGABYTES', 'HOLDPOINT_CONCURRENT_PLANS', 'HOLDPOINT_FINISHED_CHANGE_DAYS', 'HOLDPOINT_LOG_LEVEL', 'HOLDPOINT_LOG_FORMAT', 'HOLDPOINT_RUN_PODS', 'MALLOC_ARENA_MAX'] || (e.name == 'HOLDPOINT_IMAGE' && e.?value.orValue('') == c.image) || (e.name == 'HOLDPOINT_KEYS' && e.?value.orValue('') == '${keys}') || (e.name == 'HOLDPOINT_STATES_KEY' && e.?value.orValue('') == '${statesKey}') || (e.name == 'HOLDPOINT_ROSTER_PIN' && e.?value.orValue('') == '${rosterPin}') || (e.name == 'JDK_JAVA_OPTIONS' && e.?value.orValue('-').matches('^(-XX:TieredStopAtLevel=1|-Xm[nxs][0-9]+[mg]| )*$'))))))
-      message: "holdpoint/R4: pods in holdpoint-system have the installed environment; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system cannot have extra environment variables, or values other than the installed ones. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.spec.?volumes.orValue([]).all(v, v.name in ['tmp', 'provider-cache', 'no-token'] ? has(v.emptyDir)
@@ -2391,7 +2391,7 @@ spec:
             in [['kube-root-ca.crt', 'ca.crt'], ['openshift-service-ca.crt', 'service-ca.crt']])
           : has(s.downwardAPI) && s.downwardAPI.?items.orValue([]).all(i,
             i.?fieldRef.?fieldPath.orValue('') == 'metadata.namespace')) : s.?serviceAccountToken.?audience.orValue('').matches('^(sts[.]amazonaws[.]com([.]cn)?|pods[.]eks[.]amazonaws[.]com|api://AzureADTokenExchange|(https:)?//iam[.]googleapis[.]com/[A-Za-z0-9._/-]+)$')))
-      message: "holdpoint/R4: pods in holdpoint-system have memory, their own credentials and tokens for the API server and their cloud for files; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system can have only Holdpoint's emptyDir volumes, their own Secrets, and tokens for the API server and the cloud. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name == 'provider-cache' || c.?volumeMounts.orValue([]).all(m, !has(m.subPath)
@@ -2400,18 +2400,18 @@ spec:
               'signing': '/etc/holdpoint/signing'}[m.name]
             : m.name.startsWith('kube-api-access-') ? m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount'
             : (m.mountPath.startsWith('/var/run/secrets/') && !m.mountPath.contains('..')))))
-      message: "holdpoint/R4: pods in holdpoint-system have each file in its place, and none over the program; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system must mount their volumes at the standard paths, without subPath. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         variables.containers.all(c, c.name != 'provider-cache' || c.?volumeMounts.orValue([]).all(m,
           !has(m.subPath) && !has(m.subPathExpr) && [m.name, m.mountPath] in [['provider-cache', '/tmp'],
             ['no-token', '/var/run/secrets/kubernetes.io/serviceaccount']]))
-      message: "holdpoint/R4: pods in holdpoint-system have no key and no token in the container provider-cache; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system cannot mount a key or a token in the container provider-cache. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
         !has(variables.spec.nodeName) && !has(variables.spec.hostAliases) && !has(variables.spec.dnsConfig)
           && !variables.spec.?shareProcessNamespace.orValue(false)
-      message: "holdpoint/R4: pods in holdpoint-system have a node from the scheduler, addresses from the cluster, and processes of their own; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules with the same values"
+      message: "holdpoint/R4: Pods in holdpoint-system cannot set nodeName, hostAliases, dnsConfig or shareProcessNamespace. Exclude holdpoint-system from any webhook that changes pods, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2463,7 +2463,7 @@ spec:
         scope: '*'
   validations:
     - expression: "request.userInfo.username in ['system:kube-scheduler', 'eks:fargate-scheduler'] || (request.userInfo.username in ['${scheduler}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))"
-      message: "holdpoint/R4B: pods of Holdpoint are placed by the scheduler alone: their node gets their tokens; delete it if it must go elsewhere, or name the scheduler in `schedulers`"
+      message: "holdpoint/R4B: Only the scheduler may bind Holdpoint's pods to a node, because that node gets their tokens. If this user is a scheduler, add it to the chart value `schedulers`."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2522,13 +2522,13 @@ spec:
       expression: "request.namespace in ['holdpoint-system', 'holdpoint-runs-plan', 'holdpoint-runs-render', 'holdpoint-runs-apply']"
   validations:
     - expression: "!variables.ours || ((request.userInfo.username.startsWith('system:node:') && has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'system:nodes')) && object.spec.?boundObjectRef.?kind.orValue('') == 'Pod' && object.spec.?boundObjectRef.?uid.orValue('') != '')"
-      message: "holdpoint/T1: tokens of Holdpoint's accounts are asked for by kubelets only, and bound to their pods; use an account of your own"
+      message: "holdpoint/T1: Only a kubelet may request a token for one of Holdpoint's service accounts, bound to a pod. Use another service account."
       reason: Forbidden
     - expression: "request.namespace != 'holdpoint-agents' || (request.userInfo.username in ['${installer}'])"
-      message: "holdpoint/T1: tokens of agents are given out by the installer alone: whoever holds one asks in the agent's name; have it give you one"
+      message: "holdpoint/T1: Only the installer may request an agent's token, because its holder can propose changes as that agent. Ask the installer to run `holdpoint agent kubeconfig`."
       reason: Forbidden
     - expression: "request.namespace != 'kube-system' || request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))"
-      message: "holdpoint/T1: Holdpoint's rules take the word of this controller of Kubernetes; its tokens are for the controller manager alone; use an account of your own, or name the controller manager in `controllerManagers`"
+      message: "holdpoint/T1: Only the controller manager may request a token for this built-in controller, which Holdpoint's admission policies trust. Use another service account. If this user is the controller manager, add it to the chart value `controllerManagers`."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2620,10 +2620,10 @@ spec:
       expression: "object.?type.orValue('') == 'kubernetes.io/service-account-token' && !(request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
   validations:
     - expression: request.namespace == 'kube-system'
-      message: "holdpoint/T2: accounts of Holdpoint have no tokens in Secrets; their pods get tokens that die with them; use an account of your own"
+      message: "holdpoint/T2: Service account token Secrets are denied in Holdpoint's namespaces, because their tokens never expire. For an agent, run `holdpoint agent kubeconfig`. Otherwise use a service account in another namespace."
       reason: Forbidden
     - expression: "request.namespace != 'kube-system' || !(object.metadata.?annotations[?'kubernetes.io/service-account.name'].orValue('') in ['namespace-controller', 'deployment-controller', 'replicaset-controller', 'cronjob-controller', 'job-controller', 'pod-garbage-collector', 'generic-garbage-collector', 'certificate-controller', 'resourcequota-controller', 'root-ca-cert-publisher', 'legacy-service-account-token-cleaner']) || ((request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:legacy-service-account-token-cleaner'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) && (request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion', 'labels'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k]))) && [dyn(object), dyn(oldObject)].all(o, o.metadata.?labels.orValue({}).all(k, k == 'kubernetes.io/legacy-token-invalid-since' || dyn(object).metadata.?labels[?k] == dyn(oldObject).metadata.?labels[?k])))"
-      message: "holdpoint/T2: Holdpoint's rules take the word of this controller of Kubernetes; it has no token in a Secret; use an account of your own"
+      message: "holdpoint/T2: A token Secret is denied for this built-in controller, which Holdpoint's admission policies trust. Use another service account."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2721,16 +2721,16 @@ spec:
       expression: "object.spec.signerName + '=' + request.userInfo.username in ['${joiner}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))"
   validations:
     - expression: "variables.approval || variables.serves || variables.agreed || (request.userInfo.username.startsWith('system:node:') && has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'system:nodes')) || (object.spec.signerName == 'kubernetes.io/kube-apiserver-client' && (request.userInfo.username.startsWith('system:ovn-node:') || request.userInfo.username.startsWith('system:multus:'))) || variables.bootstraps || (object.spec.signerName == 'kubernetes.io/kube-apiserver-client-kubelet' && request.userInfo.username in ['${joiner}'])"
-      message: "holdpoint/T3: certificates for clients of the API server are asked for by nodes alone; people come by the cluster's identity provider"
+      message: "holdpoint/T3: Only nodes may request a client certificate for the API server. Sign people in through the cluster's identity provider. If this user adds nodes, list it in the chart value `joiners`."
       reason: Forbidden
     - expression: "!variables.approval || variables.of_eks || variables.agreed || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:certificate-controller'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (object.spec.signerName == 'kubernetes.io/kube-apiserver-client-kubelet' && request.userInfo.username in ['${joiner}'])"
-      message: "holdpoint/T3: certificates for clients of the API server are approved by the certificate controller alone, which knows its nodes; ask another signer"
+      message: "holdpoint/T3: Only the certificate controller may approve a client certificate for the API server. Use another signer. If this user adds nodes, list it in the chart value `joiners`."
       reason: Forbidden
     - expression: "!variables.serves || variables.agreed || (request.userInfo.username.startsWith('system:node:') && has(request.userInfo.groups) && request.userInfo.groups.exists(g, g == 'system:nodes'))"
-      message: "holdpoint/T3: serving certificates of kubelets are asked for by nodes alone: with one that names the API server, somebody would be sent everybody's tokens; ask another signer"
+      message: "holdpoint/T3: Only nodes may request a kubelet serving certificate, because its holder could pose as the API server. Use another signer."
       reason: Forbidden
     - expression: "!variables.of_eks || variables.agreed || (request.userInfo.username in ['${installer}'])"
-      message: "holdpoint/T3: EKS signs this with the authority of the API server: with one that names it, somebody would be sent everybody's tokens; have the installer approve it, or name who does in `joiners`, as SIGNER=USER"
+      message: "holdpoint/T3: Only the installer may approve a certificate of this EKS signer, because its holder could pose as the API server. Ask the installer, or add SIGNER=USER to the chart value `joiners`."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2782,7 +2782,7 @@ spec:
       expression: "object.?type.orValue('') == 'bootstrap.kubernetes.io/token' && !(request.operation == 'UPDATE' && [dyn(object), dyn(oldObject)].all(o, o.all(k, k in ['metadata'] || dyn(object)[?k] == dyn(oldObject)[?k])) && [dyn(object).metadata, dyn(oldObject).metadata].all(o, o.all(k, k in ['managedFields', 'resourceVersion'] || dyn(object).metadata[?k] == dyn(oldObject).metadata[?k])))"
   validations:
     - expression: "(request.userInfo.username in ['${installer}']) || request.userInfo.username in ['${joiner}']"
-      message: "holdpoint/T3B: bootstrap tokens make nodes, and nodes get the tokens of Holdpoint's accounts; the installer alone writes them"
+      message: "holdpoint/T3B: Only the installer may write a bootstrap token, because a node that joins with it can get Holdpoint's tokens. Ask the installer, or add this user to the chart value `joiners`."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2843,7 +2843,7 @@ spec:
       expression: "variables.now.exists(k, variables.now[k].matches('[!\\\\\\\\]') || variables.now[k].replace('system:node:' + '{' + '{', '').replace(',', '\\n').split('\\n').exists(line, line.contains('{' + '{') && !line.matches('^[{[ -]*[\"\\\\x27]?username[\"\\\\x27]?: *([A-Za-z0-9@._:/+=~{}-]|[\"\\\\x27])*]?$')))"
   validations:
     - expression: "variables.now == variables.was || !(variables.named || variables.hidden) || (request.userInfo.username in ['${installer}'])"
-      message: "holdpoint/T4: people of holdpoint-breakglass count as two, so aws-auth is the installer's where it names that group, or may (a template in a group, an escape). Give people that group by access entries of EKS, and leave it out here"
+      message: "holdpoint/T4: Only the installer may change aws-auth while it names the group holdpoint-breakglass, or has a template or an escape that could hide that name. Assign the group with EKS access entries, and remove it from aws-auth."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2913,7 +2913,7 @@ spec:
         scope: '*'
   validations:
     - expression: "false"
-      message: "holdpoint/C1: nobody steps into Holdpoint's pods; read their logs (kubectl logs)"
+      message: "holdpoint/C1: Interactive access to Holdpoint's pods is denied, as are proxying and resizing. Use `kubectl logs`, or `holdpoint logs` for a change."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2991,13 +2991,13 @@ spec:
       expression: "variables.labels[?'app.kubernetes.io/part-of'].orValue('') == 'holdpoint' && variables.before.all(k, !k.startsWith('pod-security.') || variables.labels[?k] == variables.before[?k])"
   validations:
     - expression: request.operation != 'DELETE'
-      message: "holdpoint/N1: the namespaces of Holdpoint are never deleted: states and settings would go with them; docs/install/uninstall.md says how Holdpoint is taken away"
+      message: "holdpoint/N1: Holdpoint's namespaces cannot be deleted, because states and keys would be lost. To remove Holdpoint, see docs/install/uninstall.md."
       reason: Forbidden
     - expression: "request.operation == 'DELETE' || variables.finalize || variables.labels == variables.before || (variables.tools && (request.operation == 'CREATE' || (variables.limits && (request.userInfo.username in ['${installer}']))))"
-      message: "holdpoint/N1: the labels of Holdpoint's namespaces are frozen: they hold the limits of its pods, and webhooks choose by them. The installer may add those of Helm and GitOps tools; label what lies in them, or a namespace of your own"
+      message: "holdpoint/N1: The labels of Holdpoint's namespaces cannot be changed, because Pod Security and webhooks depend on them. Only the installer may add those of Helm and GitOps tools. Exclude these namespaces from the tool that labels them."
       reason: Forbidden
     - expression: "!variables.finalize || (request.userInfo.username == 'system:kube-controller-manager' || (request.userInfo.username in ['${controllerManager}'] && (!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI=')))) || (request.userInfo.username in ['system:serviceaccount:kube-system:namespace-controller'] && request.userInfo.?extra['authentication.kubernetes.io/credential-id'].orValue([]).exists(id, id.startsWith('JTI='))))"
-      message: "holdpoint/N1: only the namespace controller finalizes Holdpoint's namespaces; wait for it"
+      message: "holdpoint/N1: Only the namespace controller may finalize one of Holdpoint's namespaces. Wait for it to finish."
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -68,7 +68,7 @@ class GuardsTest {
         Attempt.of(() -> test.installer().resource(moved).dryRun().update()).mustPass();
         moved.getSpec().stack = "payments";
         Attempt.of(() -> test.installer().resource(moved).dryRun().update())
-                .mustBreak("holdpoint/S1: a guard stays with its stack");
+                .mustBreak("holdpoint/S1: a guard's stack cannot be changed");
     }
 
     @Test
@@ -204,7 +204,7 @@ class GuardsTest {
         lift.until = "2025-12-20T18:00:00Z";
         lifted.getSpec().lifts = List.of(lift);
         Attempt.of(() -> test.installer().resource(lifted).dryRun().create())
-                .mustBreak("a lift ends on a day of the calendar");
+                .mustBreak("a lift's until must be a valid time");
         lift.until = "2026-12-20T18:00:00Z";
         Attempt.of(() -> test.installer().resource(lifted).dryRun().create()).mustPass();
     }
@@ -214,8 +214,7 @@ class GuardsTest {
         DeletionGuard empty = guard(1);
         empty.getMetadata().setName("empty");
         empty.getSpec().addresses = null;
-        Attempt.of(() -> test.installer().resource(empty).dryRun().create())
-                .mustBreak("give addresses, types or holds");
+        Attempt.of(() -> test.installer().resource(empty).dryRun().create()).mustBreak("set addresses, types or holds");
         empty.getSpec().types = List.of("aws_db_*");
         Attempt.of(() -> test.installer().resource(empty).dryRun().create()).mustPass();
     }

@@ -59,7 +59,7 @@ class KindsTest {
                             spec.source.git = new GitSource();
                         },
                         "spec.source.git",
-                        "give ref"),
+                        "set ref"),
                 malformed("no source", spec -> spec.source.files = null, "spec.source", "exactly one of"),
                 malformed(
                         "65 files",
@@ -73,7 +73,7 @@ class KindsTest {
                             spec.source.files = Collections.nCopies(2, spec.source.files.getFirst());
                         },
                         "spec.source",
-                        "256 KiB in all"),
+                        "256 KiB in total"),
                 malformed(
                         "a branch that is no agent's",
                         spec -> {

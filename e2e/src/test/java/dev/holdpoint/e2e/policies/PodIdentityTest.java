@@ -137,6 +137,7 @@ class PodIdentityTest {
                 "the job controller says that rule R2 lets no such pod be",
                 Duration.ofSeconds(20),
                 () -> test.admin().v1().events().inNamespace("holdpoint-runs-apply").list().getItems().stream()
-                        .anyMatch(event -> event.getMessage().contains("holdpoint/R2: this is no run of Holdpoint")));
+                        .anyMatch(event -> event.getMessage()
+                                .contains("holdpoint/R2: A run's containers cannot have extra environment")));
     }
 }

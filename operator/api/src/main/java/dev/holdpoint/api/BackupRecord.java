@@ -11,7 +11,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "timestamp(self.taken) <= timestamp(self.restored)",
-        message = "holdpoint/S1: a copy is made before it is brought back; give both moments as they were")
+        message = "holdpoint/S1: a backup cannot be restored before it was taken; correct taken" + " or restored")
 public final class BackupRecord {
     @Required
     @Pattern("^[A-Za-z0-9][A-Za-z0-9._:/@+=,#?&%~-]*$")

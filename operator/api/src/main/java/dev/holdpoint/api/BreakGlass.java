@@ -21,7 +21,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Message", jsonPath = ".status.message")
 @ValidationRule(
         value = "self.spec == oldSelf.spec",
-        message = "holdpoint/S1: an exception is immutable; create another one")
+        message = "holdpoint/S1: a BreakGlass cannot be changed; create another one")
 public class BreakGlass extends CustomResource<BreakGlassSpec, BreakGlassStatus> {
     private static final long serialVersionUID = 1L;
 }

@@ -18,8 +18,8 @@ import java.util.List;
 @ValidationRule(
         value =
                 "!has(self.files) || self.files.map(f, size(f.?content.orValue('')) + size(f.?contentBase64.orValue(''))).sum() <= 350000",
-        message =
-                "holdpoint/F1: inline edits hold 256 KiB in all; push a branch with the edits and name it in source.git")
+        message = "holdpoint/F1: inline edits are limited to 256 KiB in total; push a branch with"
+                + " the edits and name it in source.git")
 public final class ChangeSource {
     @JsonPropertyDescription("A branch or commit that the agent pushed.")
     public GitSource git;

@@ -15,7 +15,7 @@ public final class DisposableSpec {
     @Pattern("^\\d{4}-\\d{2}-\\d{2}$")
     @ValidationRule(
             value = "timestamp(self + 'T00:00:00Z').getFullYear() >= 2026",
-            message = "holdpoint/S1: a stack is disposable until a day of the calendar; give one that is to come")
+            message = "holdpoint/S1: disposable.until must be a valid date; give one in the future")
     @JsonPropertyDescription("The last day on which the stack is disposable, in UTC, as in 2027-01-31.")
     public String until;
 }

@@ -11,7 +11,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "timestamp(self.from) < timestamp(self.until)",
-        message = "holdpoint/S1: a freeze ends after it begins; give an until that is later than from")
+        message = "holdpoint/S1: a freeze must end after it begins; set until to a time later" + " than from")
 public final class FreezeSpec {
     @Required
     @Size(max = 25)

@@ -10,8 +10,8 @@ import io.fabric8.generator.annotation.ValidationRule;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "has(self.ref) || has(self.commit)",
-        message =
-                "holdpoint/F1: this names nothing that was pushed; give ref (a branch under agents/), commit, or both (a commit of that branch)")
+        message = "holdpoint/F1: source.git is empty; set ref (a branch under agents/), commit,"
+                + " or both (a commit of that branch)")
 public final class GitSource {
     @Pattern("^refs/heads/agents/[A-Za-z0-9._/-]+$")
     @Size(max = 255)

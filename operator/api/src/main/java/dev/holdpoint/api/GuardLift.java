@@ -21,7 +21,7 @@ public final class GuardLift {
     @Pattern("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$")
     @ValidationRule(
             value = "timestamp(self).getFullYear() >= 2026",
-            message = "holdpoint/S1: a lift ends on a day of the calendar; give one that is to come")
+            message = "holdpoint/S1: a lift's until must be a valid time; give one in the future")
     @JsonPropertyDescription(
             "End of the lift, in RFC 3339. It ends seven days after this version came into force at the" + " latest.")
     public String until;

@@ -14,7 +14,7 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "has(self.addresses) || has(self.types) || has(self.holds)",
-        message = "holdpoint/S1: a guard names what it covers; give addresses, types or holds")
+        message = "holdpoint/S1: a guard must say which resources it covers; set addresses, types" + " or holds")
 public final class GuardSpec {
     @Required
     @Min(1)
@@ -36,7 +36,7 @@ public final class GuardSpec {
     @Size(max = 63)
     @ValidationRule(
             value = "self == oldSelf",
-            message = "holdpoint/S1: a guard stays with its stack; for another stack create a guard of another name")
+            message = "holdpoint/S1: a guard's stack cannot be changed; create another guard for the" + " other stack")
     @JsonPropertyDescription("Name of the guarded stack. Immutable.")
     public String stack;
 

@@ -34,14 +34,15 @@ import io.fabric8.kubernetes.model.annotation.Version;
         message = "holdpoint/F1: a change is immutable once created; set spec.withdrawal and create a new one")
 @ValidationRule(
         value = ChangeRules.LEGAL_EDGES,
-        message =
-                "holdpoint/F2: this phase does not follow the one before; Holdpoint itself moves a change, see its message")
+        message = "holdpoint/F2: this phase transition is not allowed; Holdpoint sets the phase,"
+                + " and status.message says what the change waits for")
 @ValidationRule(
         value = ChangeRules.ROUND_RISES,
-        message = "holdpoint/F2: rounds only rise; Holdpoint itself begins the next one")
+        message = "holdpoint/F2: status.round cannot decrease; Holdpoint starts the next round" + " itself")
 @ValidationRule(
         value = ChangeRules.NO_REMOVAL,
-        message = "holdpoint/F2: what the status says is never taken back; set spec.withdrawal and create a new change")
+        message = "holdpoint/F2: recorded status fields cannot be removed; set spec.withdrawal"
+                + " and create a new change")
 @ValidationRule(
         value = ChangeRules.APPROVAL_FITS,
         message =
@@ -49,11 +50,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
                         + " people approve by signed tags in Git (APPROVE.txt on the change's branch)")
 @ValidationRule(
         value = ChangeRules.PLAN_FIXED,
-        message = "holdpoint/F4: a plan never changes within a round; set spec.withdrawal and create a new change")
+        message = "holdpoint/F4: a round's plan cannot be changed; set spec.withdrawal and create" + " a new change")
 @ValidationRule(
         value = ChangeRules.APPROVAL_FIXED,
-        message =
-                "holdpoint/F4: an approval never changes within a round; withdraw the change if it must not be applied")
+        message = "holdpoint/F4: a round's approval cannot be changed; withdraw the change if it"
+                + " must not be applied")
 public class InfrastructureChange extends CustomResource<ChangeSpec, ChangeStatus> implements Namespaced {
     private static final long serialVersionUID = 1L;
 }

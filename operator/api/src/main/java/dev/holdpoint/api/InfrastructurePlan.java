@@ -23,7 +23,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Digest", jsonPath = ".spec.digest")
 @ValidationRule(
         value = "self.spec == oldSelf.spec",
-        message = "holdpoint/S2: a plan never changes; open a change, which brings its own")
+        message = "holdpoint/S2: a plan cannot be changed; propose a change to get a new one")
 public class InfrastructurePlan extends CustomResource<PlanSpec, Void> implements Namespaced {
     private static final long serialVersionUID = 1L;
 }

@@ -78,7 +78,7 @@ public final class PolicySpec {
     @Size(min = 1, max = 16)
     @ValidationRule(
             value = "self.all(one, self.exists_one(other, other.name == one.name))",
-            message = "holdpoint/S1: two auto-approval rules have one name; give each its own")
+            message = "holdpoint/S1: two auto-approval rules have the same name; rename one")
     @JsonPropertyDescription("Auto-approval rules. They do not override other policies or the stack's floor.")
     public List<StandingRuleSpec> standing;
 

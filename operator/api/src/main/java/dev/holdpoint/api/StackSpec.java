@@ -14,7 +14,7 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "!has(self.disposable) || self.stage != 'Production'",
-        message = "holdpoint/S1: production is never disposable; take the mark off, or say which other stage this is")
+        message = "holdpoint/S1: a production stack cannot be disposable; remove disposable, or" + " set another stage")
 @ValidationRule(
         value = "!has(self.moduleDownloads) || has(self.capabilities)",
         message =

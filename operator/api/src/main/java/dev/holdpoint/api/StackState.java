@@ -30,35 +30,34 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Unmerged", jsonPath = ".status.unmerged", type = AdditionalPrinterColumn.Type.INTEGER)
 @ValidationRule(
         value = StateRules.SPEC_IMMUTABLE,
-        message = "holdpoint/S1: whose state this is never changes; another stack has a state of its own")
+        message = "holdpoint/S1: the spec of a StackState cannot be changed; each stack needs its" + " own StackState")
 @ValidationRule(
         value = StateRules.CLAIM,
-        message =
-                "holdpoint/L1: taking the lock raises fence by one and order by a million at most in the same write, and needs"
-                        + " unmerged to be empty; apply runs take it: open a change")
+        message = "holdpoint/L1: taking the lock must raise fence by one and the order by at most"
+                + " a million, and unmerged must be empty; propose a change, and its apply takes" + " the lock")
 @ValidationRule(
         value = StateRules.NO_STEAL,
-        message =
-                "holdpoint/L1: a held lock never changes its holder; wait for its end, or free it by two people (docs/operate/two-person-operations.md)")
+        message = "holdpoint/L1: a lock cannot pass to another holder; wait for the apply to end,"
+                + " or have two people free the lock (docs/operate/two-person-operations.md)")
 @ValidationRule(
         value = StateRules.COUNTERS,
-        message = "holdpoint/L1: fence and order rise only by taking the lock; apply runs take it: open a change")
+        message = "holdpoint/L1: fence and order can change only when the lock is taken; propose"
+                + " a change, and its apply takes the lock")
 @ValidationRule(
         value = StateRules.WRITE,
-        message =
-                "holdpoint/L1: the state changes only under the lock, with its fence and a serial that rises by a million at"
-                        + " most; apply runs write it: open a change")
+        message = "holdpoint/L1: the state can change only under the lock, with its fence and a"
+                + " serial that rises by at most a million; propose a change, and its apply" + " stores the state")
 @ValidationRule(
         value = StateRules.LINEAGE,
-        message = "holdpoint/L1: a lineage is set once and never changes; another state belongs to another stack")
+        message = "holdpoint/L1: a state's lineage cannot be changed; import a different state" + " into a new stack")
 @ValidationRule(
         value = StateRules.UNMERGED,
-        message =
-                "holdpoint/L1: an order is marked unmerged by its holder when it gives the lock back; the attestor clears"
-                        + " that when the change is merged")
+        message = "holdpoint/L1: only the lock's holder may set unmerged, when it releases the"
+                + " lock; the attestor clears it once the change is merged")
 @ValidationRule(
         value = StateRules.LEDGER,
-        message = "holdpoint/L1: the ledger head only rises; put the ledger's branch back instead (holdpoint verify)")
+        message = "holdpoint/L1: the ledger head cannot move backwards; restore the branch"
+                + " holdpoint-ledger, and check it with holdpoint verify")
 public class StackState extends CustomResource<StackStateSpec, StackStateStatus> implements Namespaced {
     private static final long serialVersionUID = 1L;
 }

@@ -14,7 +14,8 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "self.effects.exists(e, e == 'Update') == has(self.attributes)",
-        message = "holdpoint/S1: attributes say what an Update may change; give them with that effect and only then")
+        message = "holdpoint/S1: an auto-approval rule needs attributes with the effect Update,"
+                + " and cannot have them without it; set both or neither")
 public final class StandingRuleSpec {
     @Required
     @Size(max = 63)
@@ -27,7 +28,7 @@ public final class StandingRuleSpec {
     @Pattern("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}Z$")
     @ValidationRule(
             value = "timestamp(self).getFullYear() >= 2026",
-            message = "holdpoint/S1: an auto-approval rule ends on a day of the calendar; give one that is to come")
+            message = "holdpoint/S1: an auto-approval rule's until must be a valid time; give one in" + " the future")
     @JsonPropertyDescription("End of the rule, in RFC 3339. It ends 90 days after it came into force at the latest.")
     public String until;
 
@@ -35,7 +36,8 @@ public final class StandingRuleSpec {
     @Size(min = 1, max = 16)
     @ValidationRule(
             value = "self.all(type, type.matches('^[a-z][a-z0-9_]*$'))",
-            message = "holdpoint/S1: an auto-approval rule names each type in full; write them out, without *")
+            message = "holdpoint/S1: an auto-approval rule cannot use wildcards in types; list each"
+                    + " type in full, without *")
     @JsonPropertyDescription(
             "Exact resource types. Types that contain data, keys, secrets or identities are never covered.")
     public List<@Size(max = 128) String> types;

@@ -39,7 +39,7 @@ public final class WindowSpec {
     @Pattern("^[A-Z][A-Za-z0-9_+/-]*$")
     @ValidationRule(
             value = KNOWN_ZONE,
-            message = "holdpoint/S1: no clock shows the time of this zone; give one as Europe/Berlin, UTC or UTC+2")
+            message = "holdpoint/S1: this time zone is unknown; use a name such as Europe/Berlin, UTC" + " or UTC+2")
     @JsonPropertyDescription("Time zone, such as Europe/Berlin or UTC.")
     public String zone;
 }

@@ -33,9 +33,9 @@ final class AgentRules {
                               && oldObject.spec.requester == request.userInfo.username
                               && (has(object.spec.withdrawal)
                                     || (dyn(oldObject).spec.?draft.orValue(false) && !dyn(object).spec.?draft.orValue(true)))))""",
-                                "holdpoint/A1: an agent may create InfrastructureChanges and withdraw its own or mark them ready, nothing else."
-                                        + " Put what you want done into a change: people review its plan, and Holdpoint applies it."
-                                        + " Importing state is for people.")))
+                                "holdpoint/A1: An agent may only create an InfrastructureChange, and withdraw"
+                                        + " its own or mark it ready. Propose this as a change, which people review and"
+                                        + " Holdpoint applies. Only a person may import a state.")))
                 .when("is-an-agent", agent);
     }
 
@@ -63,37 +63,39 @@ final class AgentRules {
                                 request.operation != 'CREATE'
                                   || object.spec.requester == request.userInfo.username
                                   || (variables.controller && object.spec.requester.matches('^forge:.+:[^:]+$'))""",
-                                "holdpoint/A2: spec.requester must be your own user name, as `kubectl auth whoami`"
-                                        + " prints it; write that one"),
+                                "holdpoint/A2: spec.requester must be your own user name. Use the name that"
+                                        + " `kubectl auth whoami` prints."),
                         new Validation(
                                 "request.operation != 'CREATE' || variables.controller"
                                         + " || !object.spec.requester.startsWith('forge:')",
-                                "holdpoint/A2: requesters of the form forge:… are for pushed branches, written by the"
-                                        + " controller; leave the field to it"),
+                                "holdpoint/A2: Only the operator may name a requester that starts with forge:."
+                                        + " Set spec.requester to your own user name."),
                         new Validation(
                                 "request.operation != 'CREATE' || variables.controller"
                                         + " || !(variables.pullRequest || variables.unapplied)",
-                                "holdpoint/A2: only Holdpoint creates changes with source.pullRequest or"
-                                        + " source.unapplied; use source.git or source.files"),
+                                "holdpoint/A2: Only the operator may create a change with source.pullRequest or"
+                                        + " source.unapplied. Use source.git or source.files."),
                         new Validation(
                                 """
                                 request.operation != 'CREATE' || !variables.controller
                                   || (object.spec.requester.startsWith('forge:') ? variables.pullRequest : variables.unapplied)""",
-                                "holdpoint/A2: the controller creates a change only for a pull request, in its author's"
-                                        + " name, or for unapplied commits, in its own; create other changes as an agent"),
+                                "holdpoint/A2: The operator may create a change only for a pull request, in its"
+                                        + " author's name, or for unapplied commits, in its own. Create other changes as"
+                                        + " an agent."),
                         new Validation(
                                 """
                                 request.operation != 'UPDATE' || !variables.controller
                                   || ((variables.pullRequest || variables.unapplied) && has(object.spec.withdrawal))
                                 || (variables.pullRequest && oldObject.spec.?draft.orValue(false) && !object.spec.?draft.orValue(true))""",
-                                "holdpoint/A2: the controller updates a change only to withdraw one that it created, or to mark it ready;"
-                                        + " ask the requester to set spec.withdrawal"),
+                                "holdpoint/A2: The operator may only withdraw a change that it created, or mark"
+                                        + " it ready. Ask the requester to set spec.withdrawal."),
                         new Validation(
                                 "variables.controller || (" + Cel.none("ownerReferences") + " && "
                                         + Cel.none("finalizers") + ")",
-                                "holdpoint/A2: a change has no ownerReferences and no finalizers; leave them out"),
+                                "holdpoint/A2: A change cannot have ownerReferences or finalizers. Remove them."),
                         new Validation(
                                 "variables.controller || !variables.reserved",
-                                "holdpoint/A2: annotations and labels of holdpoint.dev/ are reserved; leave them out")));
+                                "holdpoint/A2: Annotations and labels that start with holdpoint.dev/ are"
+                                        + " reserved. Use another prefix.")));
     }
 }

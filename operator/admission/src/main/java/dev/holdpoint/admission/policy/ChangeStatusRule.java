@@ -4,6 +4,7 @@ import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,6 +55,10 @@ final class ChangeStatusRule {
 
     private static final List<String> APPLY_EDGES = List.of("Approved>Applying", "Applying>Applied", "Applying>Failed");
 
+    /** The name that users know, for each CEL variable that identifies a writer. */
+    private static final Map<String, String> WRITERS =
+            Map.of("controller", "operator", "attestor", "attestor", "apply", "apply run");
+
     private ChangeStatusRule() {}
 
     static AdmissionPolicy policy() {
@@ -65,19 +70,23 @@ final class ChangeStatusRule {
                 List.of(
                         new Validation(
                                 "variables.controller || variables.attestor || variables.apply",
-                                "holdpoint/F5: the status of a change is written by the controller, the attestor and the"
-                                        + " apply run of its stack; approve with a signed tag, not with a status"),
+                                "holdpoint/F5: Only the operator, the attestor and the stack's apply run may"
+                                        + " update the status of a change. To approve it, use its pull request or"
+                                        + " `holdpoint approve`."),
                         new Validation(
                                 "!variables.moves || (variables.controller && variables.edge in "
                                         + Cel.strings(CONTROLLER_EDGES) + ")"
                                         + " || (variables.attestor && variables.edge in "
                                         + Cel.strings(ATTESTOR_EDGES) + ")"
                                         + " || (variables.apply && variables.edge in " + Cel.strings(APPLY_EDGES) + ")",
-                                "holdpoint/F5: this writer may not move a change from its phase to that one; people vote in Git, and the roles move it"),
+                                "holdpoint/F5: This component may not make this phase transition. Approve,"
+                                        + " reject or withdraw the change, and Holdpoint updates the phase."),
                         new Validation(
                                 """
                                 variables.edge != 'Rejected>Planning' || variables.attestor
-                                  || object.?status.?round.orValue(0) > oldObject.?status.?round.orValue(0)""", "holdpoint/F5: a rejected round is not planned again; a new round must begin"),
+                                  || object.?status.?round.orValue(0) > oldObject.?status.?round.orValue(0)""",
+                                "holdpoint/F5: A rejected round cannot be planned again. Raise status.round to"
+                                        + " start a new one."),
                         only("attestor", "approval", "votes", "stop", "rejections"),
                         only(
                                 "controller",
@@ -118,10 +127,9 @@ final class ChangeStatusRule {
                 .collect(Collectors.joining(" && "));
         return new Validation(
                 "variables." + writer + " || (" + unchanged + ")",
-                "holdpoint/F5: of the status, " + String.join(", ", fields) + " "
-                        + (fields.length == 1 ? "is" : "are") + " written by the "
-                        + (writer.equals("apply") ? "apply run" : writer)
-                        + " alone; open, approve or withdraw a change instead");
+                "holdpoint/F5: Only the " + WRITERS.get(writer) + " may set "
+                        + Stream.of(fields).map(field -> "status." + field).collect(Collectors.joining(", "))
+                        + ". Propose, approve or withdraw the change instead.");
     }
 
     /** The pod that claimed the order says so in the same write as Applying, and only it goes on from there. */
@@ -136,7 +144,8 @@ final class ChangeStatusRule {
                       && object.?status.?order == oldObject.?status.?order
                       && object.?status.?progress == oldObject.?status.?progress
                     && object.?status.?outcome == oldObject.?status.?outcome)""",
-                "holdpoint/F5: only the apply pod that claimed the order (status.order.podUid) writes on; wait for its end");
+                "holdpoint/F5: Only the apply pod in status.order.podUid may report on this"
+                        + " apply. Wait until that pod has finished.");
     }
 
     private static Validation outcome() {
@@ -148,7 +157,8 @@ final class ChangeStatusRule {
                         + " || (variables.attestor && variables.to == 'Failed')"
                         + " || (variables.controller && variables.edge == 'Planning>Failed')"
                         + " || (variables.controller && variables.from == 'Applied' && " + same + ")",
-                "holdpoint/F5: the outcome is written by the apply run, or by the attestor when that is gone; the"
-                        + " controller adds only the merge");
+                "holdpoint/F5: Only the apply run may set status.outcome, or the attestor if"
+                        + " that run is lost; the operator may only add the merge or a failed plan. Wait"
+                        + " for them to report the result.");
     }
 }

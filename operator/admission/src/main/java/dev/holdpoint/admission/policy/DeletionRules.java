@@ -42,7 +42,8 @@ final class DeletionRules {
                 List.of(),
                 List.of(new Validation(
                         "has(request.name) && request.name != ''",
-                        "holdpoint/D1: what protects is deleted one by one and by name; deletecollection is refused")));
+                        "holdpoint/D1: Protected objects cannot be deleted as a collection. Delete each"
+                                + " one by name.")));
     }
 
     /** D2: two people, and both of the group. */
@@ -63,11 +64,11 @@ final class DeletionRules {
                                 + " && variables.confirmed != ''"
                                 + " && variables.confirmed.startsWith(variables.mark)"
                                 + " && variables.confirmed != variables.mark + request.userInfo.username)",
-                        "holdpoint/D2: deleting this takes two people of the group holdpoint-breakglass: one"
-                                + " annotates it with " + Cel.CONFIRMATION
-                                + "=<metadata.generation>:<their own user name>, for a StackState"
-                                + " <status.fence>:<their own user name>, another one deletes it; what was edited or"
-                                + " applied since is confirmed anew")));
+                        "holdpoint/D2: Deleting this object requires two people of the group"
+                                + " holdpoint-breakglass. One annotates it with " + Cel.CONFIRMATION
+                                + "=<metadata.generation>:<their own user name>, and the other deletes it. For a"
+                                + " StackState, use status.fence as the number. After an edit or an apply,"
+                                + " annotate it again.")));
     }
 
     /** D3: a confirmation speaks for its writer only. */
@@ -85,10 +86,10 @@ final class DeletionRules {
                                 + " || (variables.after == variables.mark + request.userInfo.username && "
                                 + Cel.BREAK_GLASS
                                 + " && !oldObject.?status.?lock.hasValue())",
-                        "holdpoint/D3: " + Cel.CONFIRMATION
-                                + " names its own writer only, a person of the group holdpoint-breakglass; write"
-                                + " <metadata.generation>:<your own user name>, on a StackState"
-                                + " <status.fence>:<your own user name>, while no run holds its lock")));
+                        "holdpoint/D3: Only a member of the group holdpoint-breakglass may set " + Cel.CONFIRMATION
+                                + ", and only in their own name. Set it to <metadata.generation>:<your own user"
+                                + " name>. For a StackState, use status.fence as the number, and wait until it is"
+                                + " unlocked.")));
     }
 
     /** B1: an exception is two people's: who confirms it says so in their own name, and did not make it. */
@@ -104,8 +105,9 @@ final class DeletionRules {
                         "variables.after == variables.before || (request.operation == 'UPDATE' && " + Cel.BREAK_GLASS
                                 + " && variables.after == request.userInfo.username"
                                 + " && object.spec.requester != request.userInfo.username)",
-                        "holdpoint/B1: " + EXCEPTION + " names its own writer, a second person of the group"
-                                + " holdpoint-breakglass: not who made the exception; ask another one")));
+                        "holdpoint/B1: Only a second member of the group holdpoint-breakglass may"
+                                + " confirm a BreakGlass. Ask someone other than its requester to set " + EXCEPTION
+                                + " to their own user name.")));
     }
 
     private static String exception(String object) {
@@ -119,10 +121,10 @@ final class DeletionRules {
                 "an ownerReference that makes the garbage collector delete what protects",
                 protective("UPDATE"),
                 List.of(),
-                List.of(
-                        new Validation(
-                                Cel.none("ownerReferences"),
-                                "holdpoint/D4: what protects has no ownerReferences: the garbage collector follows them; leave them out")));
+                List.of(new Validation(
+                        Cel.none("ownerReferences"),
+                        "holdpoint/D4: A protected object cannot have ownerReferences, because garbage"
+                                + " collection would delete it. Remove them.")));
     }
 
     /** D6: nothing is born half deleted. */
@@ -135,11 +137,12 @@ final class DeletionRules {
                 List.of(
                         new Validation(
                                 Cel.none("ownerReferences"),
-                                "holdpoint/D6: what protects has no ownerReferences: the garbage collector follows them; leave them out"),
+                                "holdpoint/D6: A protected object cannot have ownerReferences, because garbage"
+                                        + " collection would delete it. Remove them."),
                         new Validation(
                                 Cel.confirmation("object") + " == ''",
-                                "holdpoint/D6: " + Cel.CONFIRMATION
-                                        + " is written onto an existing object, by a person; create it without")));
+                                "holdpoint/D6: A new object cannot have the annotation " + Cel.CONFIRMATION
+                                        + ", which confirms a deletion. Create the object without it.")));
     }
 
     /** D5: a finalizer of ours is the last word about an object. */
@@ -156,8 +159,8 @@ final class DeletionRules {
                                         + ".all(f, f in object.metadata.?finalizers.orValue([]))")),
                 List.of(new Validation(
                         "variables.kept || variables.controller",
-                        "holdpoint/D5: finalizers of holdpoint.dev/ are taken off by the controller alone, when it has"
-                                + " tidied up; wait for it")));
+                        "holdpoint/D5: Only the operator may remove a holdpoint.dev/ finalizer. Wait"
+                                + " until it has finished its cleanup.")));
     }
 
     /** D7: bytes of states and plans. */
@@ -188,9 +191,9 @@ final class DeletionRules {
                                                 + RecoveredStack.SECRET_PREFIX + "') && " + Cel.installer(values) + ")"
                                                 + " || (variables.apply && object.type in ['holdpoint.dev/state',"
                                                 + " 'holdpoint.dev/candidate', 'holdpoint.dev/log'])",
-                                        "holdpoint/D7: in holdpoint-state the controller stores plans and apply runs store"
-                                                + " states; people upload states with `holdpoint state import`;"
-                                                + " nobody else stores anything; put yours into a namespace of your own"),
+                                        "holdpoint/D7: Only Holdpoint may create Secrets in holdpoint-state. To upload"
+                                                + " a state, run `holdpoint state import`. Store other Secrets in another"
+                                                + " namespace."),
                                 new Validation(
                                         // A run that finds a name taken believes that its bytes are there: it can read
                                         // none.
@@ -198,25 +201,28 @@ final class DeletionRules {
                                                 + " || (object.metadata.?labels[?'holdpoint.dev/stack'].orValue('') == variables.stack"
                                                 + " && object.metadata.name.matches('^' + object.type.replace('holdpoint.dev/', '')"
                                                 + " + '-' + variables.stack.replace('.', '[.]') + '-[a-z0-9]+-[0-9]+$'))",
-                                        "holdpoint/D7: an apply run stores for its own stack alone; name the Secret"
-                                                + " TYPE-STACK-DIGEST-NUMBER and label it holdpoint.dev/stack=STACK"),
+                                        "holdpoint/D7: An apply run may create Secrets only for its own stack. Name the"
+                                                + " Secret TYPE-STACK-DIGEST-NUMBER, and label it holdpoint.dev/stack=STACK."),
                                 new Validation(
                                         "request.operation != 'CREATE' || (object.?immutable.orValue(false) && "
                                                 + Cel.none("ownerReferences") + ")",
-                                        "holdpoint/D7: a Secret in holdpoint-state is immutable and has no owner; set immutable and leave ownerReferences out"),
+                                        "holdpoint/D7: A Secret in holdpoint-state must be immutable and have no owner."
+                                                + " Set immutable to true, and remove ownerReferences."),
                                 new Validation(
                                         // Written again as it is, it is encrypted with the API server's new key.
                                         "request.operation != 'UPDATE' || " + Cel.unchanged() + " || "
                                                 + ExpiryMarks.marking(),
-                                        "holdpoint/D7: a Secret in holdpoint-state never changes; a new version is a new Secret"),
+                                        "holdpoint/D7: A Secret in holdpoint-state cannot be changed. To return to an"
+                                                + " earlier state, run `holdpoint state restore`."),
                                 ExpiryMarks.notAtCreation(),
                                 new Validation(
                                         "request.operation != 'DELETE' || ((oldObject.?type.orValue('') in"
                                                 + " ['holdpoint.dev/plan', 'holdpoint.dev/candidate', 'holdpoint.dev/log'] || "
                                                 + ExpiryMarks.marked() + ") && "
                                                 + Cel.account("retention") + ")",
-                                        "holdpoint/D7: only retention deletes in holdpoint-state: plans, logs, candidates, and states that"
-                                                + " the attestor marked as expired; set stateRetention in a ChangePolicy")))
+                                        "holdpoint/D7: Only retention may delete Secrets in holdpoint-state, and a"
+                                                + " state only after the attestor has marked it as expired. To delete old states,"
+                                                + " set stateRetention in a ChangePolicy.")))
                 .in(List.of(Cel.STATE));
     }
 
@@ -236,11 +242,13 @@ final class DeletionRules {
                                         + " || oldObject.?status.?outcome.?merged.orValue('') != ''"
                                         + " || ((oldObject.?spec.?targets.hasValue() || oldObject.?spec.?refresh.orValue('') == 'Only') && "
                                         + recorded + "))",
-                                "holdpoint/D8: this change is Approved or Applying, or Applied and not merged yet: its stack would"
-                                        + " wait for it for ever. Withdraw it (spec.withdrawal) or wait for its end; an applied one"
-                                        + " that cannot be merged is merged by hand"),
+                                "holdpoint/D8: A change cannot be deleted while it is Approved, Applying, or"
+                                        + " Applied and not merged, because its stack would stay blocked. Withdraw it"
+                                        + " with `holdpoint cancel`, or wait until it ends. If it is applied and cannot"
+                                        + " be merged, merge it by hand."),
                         new Validation(
                                 "!(" + Cel.account("retention") + ") || " + recorded,
-                                "holdpoint/D8: retention deletes a change only after the ledger has its end; wait for the condition Recorded")));
+                                "holdpoint/D8: Retention cannot delete a change before the ledger has recorded"
+                                        + " its end. Wait for the condition Recorded.")));
     }
 }

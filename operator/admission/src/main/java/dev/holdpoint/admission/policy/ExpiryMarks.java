@@ -13,8 +13,8 @@ final class ExpiryMarks {
     static Validation notAtCreation() {
         return new Validation(
                 "request.operation != 'CREATE' || !object.metadata.?labels[?" + LABEL + "].hasValue()",
-                "holdpoint/D7: only the attestor marks a state as expired; leave out the label "
-                        + StateVersion.EXPIRED_LABEL);
+                "holdpoint/D7: Only the attestor may mark a state as expired. Remove the label "
+                        + StateVersion.EXPIRED_LABEL + ".");
     }
 
     /** The attestor sets or removes the mark, and changes nothing else. */

@@ -59,16 +59,18 @@ final class GrantRules {
                         List.of(
                                 new Validation(
                                         "variables.attestor || variables.installation || " + Cel.unchanged(),
-                                        "holdpoint/P1: grants are written and dropped by the attestor alone, after it verified"
-                                                + " the signed votes; approve the change in Git"),
+                                        "holdpoint/P1: Only the attestor may change Roles and RoleBindings in this"
+                                                + " namespace, because they permit applies. To get a plan applied, have people"
+                                                + " approve its change."),
                                 new Validation(
                                         "!variables.attestor || (request.namespace == '" + Cel.APPROVALS
                                                 + "' && (variables.gone"
                                                 + " ? !oldObject.metadata.name.startsWith('holdpoint-')"
                                                 + " : request.operation == 'CREATE' && variables.grant"
                                                 + " && !object.metadata.name.startsWith('holdpoint-')))",
-                                        "holdpoint/P1: a grant is one Role and one RoleBinding of one name, for one plan of one"
-                                                + " round, and never changes; have people approve the change in Git, and it writes one")))
+                                        "holdpoint/P1: The attestor may only create or delete a grant: one Role and one"
+                                                + " RoleBinding with the same name, for one plan. To get a new grant, have people"
+                                                + " approve the change.")))
                 .in(PLACES);
     }
 
@@ -103,15 +105,17 @@ final class GrantRules {
                         List.of(
                                 new Validation(
                                         asked(Cel.APPROVALS),
-                                        "holdpoint/R3: the attestor has granted no such order: this plan of this round of"
-                                                + " this change is not approved for this stack; have people approve it in Git"),
+                                        "holdpoint/R3: This apply cannot start, because the attestor has not granted"
+                                                + " this plan for this change, round and stack. Have people approve the change."),
                                 new Validation(
                                         "!" + asked("holdpoint-none"),
-                                        "holdpoint/R3: the account approved-plans is allowed everything everywhere, so"
-                                                + " that a grant means nothing; find and delete the binding that names it"),
+                                        "holdpoint/R3: No apply can start, because RBAC gives the service account"
+                                                + " approved-plans access to every plan. Find and delete the ClusterRoleBinding"
+                                                + " that includes it."),
                                 new Validation(
                                         "variables.account == variables.about[?'holdpoint.dev/stack'].orValue('none')",
-                                        "holdpoint/R3: an apply run works under its own stack's account; open a change, and the controller starts it")))
+                                        "holdpoint/R3: An apply run must use the service account of its own stack."
+                                                + " Propose a change, and the operator starts its runs.")))
                 .in(List.of(Cel.RUNS_APPLY));
     }
 

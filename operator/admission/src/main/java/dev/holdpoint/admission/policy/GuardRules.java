@@ -30,13 +30,14 @@ final class GuardRules {
                         List.of(
                                 new Validation(
                                         "request.operation != 'DELETE'",
-                                        "holdpoint/G1: the rules of Holdpoint are never deleted; the installer may change them"),
+                                        "holdpoint/G1: Holdpoint's admission policies cannot be deleted. The installer"
+                                                + " may update them. To remove Holdpoint, see docs/install/uninstall.md."),
                                 new Validation(
                                         "request.operation == 'DELETE' || " + Cel.installer(values) + " || "
                                                 + Cel.unchanged(),
-                                        "holdpoint/G1: the rules of Holdpoint are written by the installer alone, and so is what bears"
-                                                + " their name, since nobody may delete it; have it install what you want"
-                                                + " changed, or take another name")))
+                                        "holdpoint/G1: Only the installer may create or update admission policies and"
+                                                + " webhook configurations whose names start with holdpoint-. Ask the installer,"
+                                                + " or choose another name.")))
                 .when(
                         "ours",
                         "oldObject != null && oldObject.metadata.name.startsWith('holdpoint-')"
@@ -58,8 +59,8 @@ final class GuardRules {
                                 "(request.operation != 'DELETE' && " + Cel.account("canary") + ") || ("
                                         + Cel.unchanged()
                                         + " && object.metadata.?managedFields == oldObject.metadata.?managedFields)",
-                                "holdpoint/G4: what the canary saw is written by the canary alone; `holdpoint doctor` says"
-                                        + " what to do")))
+                                "holdpoint/G4: Only the canary may write the Lease holdpoint-canary, and nobody"
+                                        + " may delete it. If it reports a problem, run `holdpoint doctor`.")))
                 .in(List.of(Cel.SYSTEM))
                 .when(
                         "the-canarys",
@@ -80,8 +81,9 @@ final class GuardRules {
                 List.of(new Validation(
                         "request.userInfo.username == 'system:apiserver' || has(oldObject.spec.service)"
                                 + " || (request.operation == 'UPDATE' && !has(object.spec.service))",
-                        "holdpoint/G3B: what the API server serves by itself is never handed to a service: Holdpoint's rules"
-                                + " rest on it; serve another group")));
+                        "holdpoint/G3B: The APIService of a built-in API cannot be deleted or pointed"
+                                + " at a Service, because Holdpoint's admission policies rely on it. Serve your"
+                                + " API under another group.")));
     }
 
     /**
@@ -109,14 +111,16 @@ final class GuardRules {
                         List.of(
                                 new Validation(
                                         "request.operation != 'DELETE' || (variables.server && !variables.kind)",
-                                        "holdpoint/G3: the kinds of Holdpoint are never deleted: all stacks, locks and states"
-                                                + " would go with them; docs/install/uninstall.md says how Holdpoint is taken away"),
+                                        "holdpoint/G3: Holdpoint's CRDs and their APIService cannot be deleted, because"
+                                                + " all stacks, locks and references to states would be lost. To remove"
+                                                + " Holdpoint, see docs/install/uninstall.md."),
                                 new Validation(
                                         "request.operation == 'DELETE' || (variables.server && (!variables.kind"
                                                 + " || variables.status)) || (variables.kind && !variables.status && "
                                                 + Cel.installer(values) + ") || " + Cel.unchanged(),
-                                        "holdpoint/G3: the kinds of Holdpoint are written by the installer and served by the API"
-                                                + " server itself, and by nobody else; have the installer install another release")))
+                                        "holdpoint/G3: Only the installer may change Holdpoint's CRDs, and only the API"
+                                                + " server may serve the group holdpoint.dev. Ask the installer to upgrade"
+                                                + " Holdpoint.")))
                 .when(
                         "ours",
                         "oldObject != null && oldObject.spec.?group.orValue('') == 'holdpoint.dev'"

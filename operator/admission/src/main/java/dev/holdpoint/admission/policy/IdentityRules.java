@@ -45,17 +45,20 @@ final class IdentityRules {
                                         "!variables.ours || (" + Cel.NODES
                                                 + " && object.spec.?boundObjectRef.?kind.orValue('') == 'Pod'"
                                                 + " && object.spec.?boundObjectRef.?uid.orValue('') != '')",
-                                        "holdpoint/T1: tokens of Holdpoint's accounts are asked for by kubelets only, and"
-                                                + " bound to their pods; use an account of your own"),
+                                        "holdpoint/T1: Only a kubelet may request a token for one of Holdpoint's"
+                                                + " service accounts, bound to a pod. Use another service account."),
                                 new Validation(
                                         "request.namespace != '" + AGENTS + "' || " + Cel.installer(values),
-                                        "holdpoint/T1: tokens of agents are given out by the installer alone: whoever holds"
-                                                + " one asks in the agent's name; have it give you one"),
+                                        "holdpoint/T1: Only the installer may request an agent's token, because its"
+                                                + " holder can propose changes as that agent. Ask the installer to run `holdpoint"
+                                                + " agent kubeconfig`."),
                                 new Validation(
                                         "request.namespace != '" + KUBE_SYSTEM + "' || "
                                                 + Cel.controllerManager(values),
-                                        "holdpoint/T1: Holdpoint's rules take the word of this controller of Kubernetes;"
-                                                + " its tokens are for the controller manager alone; use an account of your own, or name the controller manager in `controllerManagers`")))
+                                        "holdpoint/T1: Only the controller manager may request a token for this"
+                                                + " built-in controller, which Holdpoint's admission policies trust. Use another"
+                                                + " service account. If this user is the controller manager, add it to the chart"
+                                                + " value `controllerManagers`.")))
                 .in(Stream.concat(Cel.PODS.stream(), Stream.of(AGENTS, KUBE_SYSTEM))
                         .toList())
                 .when(
@@ -89,15 +92,16 @@ final class IdentityRules {
                         List.of(
                                 new Validation(
                                         "request.namespace == '" + KUBE_SYSTEM + "'",
-                                        "holdpoint/T2: accounts of Holdpoint have no tokens in Secrets; their pods get"
-                                                + " tokens that die with them; use an account of your own"),
+                                        "holdpoint/T2: Service account token Secrets are denied in Holdpoint's"
+                                                + " namespaces, because their tokens never expire. For an agent, run `holdpoint"
+                                                + " agent kubeconfig`. Otherwise use a service account in another namespace."),
                                 new Validation(
                                         "request.namespace != '" + KUBE_SYSTEM
                                                 + "' || !(object.metadata.?annotations[?'kubernetes.io/service-account.name']"
                                                 + ".orValue('') in " + Cel.strings(Cel.TRUSTED) + ") || "
                                                 + ends(values),
-                                        "holdpoint/T2: Holdpoint's rules take the word of this controller of Kubernetes;"
-                                                + " it has no token in a Secret; use an account of your own")))
+                                        "holdpoint/T2: A token Secret is denied for this built-in controller, which"
+                                                + " Holdpoint's admission policies trust. Use another service account.")))
                 .in(Stream.concat(Cel.NAMESPACES.stream(), Stream.of(KUBE_SYSTEM))
                         .toList())
                 .when(
@@ -147,24 +151,25 @@ final class IdentityRules {
                                         "variables.approval || variables.serves || variables.agreed || " + Cel.NODES
                                                 + " || " + NETWORKS + " || variables.bootstraps || "
                                                 + joinsNodes(values),
-                                        "holdpoint/T3: certificates for clients of the API server are asked for by nodes alone;"
-                                                + " people come by the cluster's identity provider"),
+                                        "holdpoint/T3: Only nodes may request a client certificate for the API server."
+                                                + " Sign people in through the cluster's identity provider. If this user adds"
+                                                + " nodes, list it in the chart value `joiners`."),
                                 new Validation(
                                         "!variables.approval || variables.of_eks || variables.agreed || "
                                                 + Cel.system(values, "certificate-controller") + " || "
                                                 + joinsNodes(values),
-                                        "holdpoint/T3: certificates for clients of the API server are approved by the certificate"
-                                                + " controller alone, which knows its nodes; ask another signer"),
+                                        "holdpoint/T3: Only the certificate controller may approve a client certificate"
+                                                + " for the API server. Use another signer. If this user adds nodes, list it in"
+                                                + " the chart value `joiners`."),
                                 new Validation(
                                         "!variables.serves || variables.agreed || " + Cel.NODES,
-                                        "holdpoint/T3: serving certificates of kubelets are asked for by nodes alone: with one that"
-                                                + " names the API server, somebody would be sent everybody's tokens; ask another"
-                                                + " signer"),
+                                        "holdpoint/T3: Only nodes may request a kubelet serving certificate, because"
+                                                + " its holder could pose as the API server. Use another signer."),
                                 new Validation(
                                         "!variables.of_eks || variables.agreed || " + Cel.installer(values),
-                                        "holdpoint/T3: EKS signs this with the authority of the API server: with one that names it,"
-                                                + " somebody would be sent everybody's tokens; have the installer approve it, or"
-                                                + " name who does in `joiners`, as SIGNER=USER")))
+                                        "holdpoint/T3: Only the installer may approve a certificate of this EKS signer,"
+                                                + " because its holder could pose as the API server. Ask the installer, or add"
+                                                + " SIGNER=USER to the chart value `joiners`.")))
                 .when(
                         "believed",
                         "object.spec.signerName.startsWith('kubernetes.io/kube-apiserver-client')"
@@ -181,8 +186,9 @@ final class IdentityRules {
                         List.of(),
                         List.of(new Validation(
                                 Cel.installer(values) + " || " + joins(values),
-                                "holdpoint/T3B: bootstrap tokens make nodes, and nodes get the tokens of Holdpoint's accounts; the"
-                                        + " installer alone writes them")))
+                                "holdpoint/T3B: Only the installer may write a bootstrap token, because a node"
+                                        + " that joins with it can get Holdpoint's tokens. Ask the installer, or add this"
+                                        + " user to the chart value `joiners`.")))
                 .in(List.of(KUBE_SYSTEM))
                 .when(
                         "a-bootstrap-token",
@@ -212,12 +218,13 @@ final class IdentityRules {
                                                 + ", '').replace(',', '\\n').split('\\n').exists(line, line.contains("
                                                 + TEMPLATE
                                                 + ") && !line.matches('" + USERNAME + "')))")),
-                        List.of(new Validation(
-                                "variables.now == variables.was || !(variables.named || variables.hidden) || "
-                                        + Cel.installer(values),
-                                "holdpoint/T4: people of holdpoint-breakglass count as two, so aws-auth is the installer's where"
-                                        + " it names that group, or may (a template in a group, an escape). Give people that"
-                                        + " group by access entries of EKS, and leave it out here")))
+                        List.of(
+                                new Validation(
+                                        "variables.now == variables.was || !(variables.named || variables.hidden) || "
+                                                + Cel.installer(values),
+                                        "holdpoint/T4: Only the installer may change aws-auth while it names the group"
+                                                + " holdpoint-breakglass, or has a template or an escape that could hide that"
+                                                + " name. Assign the group with EKS access entries, and remove it from aws-auth.")))
                 .in(List.of(KUBE_SYSTEM))
                 .when("of-eks", "object.metadata.?name.orValue('') == 'aws-auth'");
     }

@@ -95,9 +95,10 @@ final class MutatorRules {
                                         + " && !(" + any("apiGroups", "g", "g == '" + ROLES + "'") + " && "
                                         + any("resources", "k", "k.split('/')[0] in " + Cel.strings(OF_THE_CLUSTER))
                                         + ")))",
-                                "holdpoint/G2: this would rewrite what Holdpoint's rules judge and rest on (holdpoint.dev,"
-                                        + " roles of the cluster, reviews of tokens, or every group). Name the groups"
-                                        + " that it is for, or name it in `mutators` and have the installer write it"),
+                                "holdpoint/G2: This webhook or policy could modify resources that Holdpoint"
+                                        + " relies on: holdpoint.dev, cluster roles, token reviews, or all API groups."
+                                        + " Limit it to the API groups that it needs, or add it to the chart value"
+                                        + " `mutators` and have the installer apply it."),
                         new Validation(
                                 "variables.agreed || " + written(values)
                                         + " || variables.validating || variables.fresh.all(h, "
@@ -105,17 +106,19 @@ final class MutatorRules {
                                         + any("apiGroups", "g", "g in " + GROUPS) + " && "
                                         + any("resources", "k", "k.split('/')[0] in " + Cel.strings(KINDS)) + ") || ("
                                         + born() + ") || " + LABELLED_LEASES + "))",
-                                "holdpoint/G2: this would rewrite pods, Secrets, settings or grants of Holdpoint. Leave its"
-                                        + " namespaces out (namespaceSelector: app.kubernetes.io/part-of NotIn"
-                                        + " [holdpoint]), or name it in `mutators`, with its writer if that is not the"
-                                        + " installer"),
+                                "holdpoint/G2: This webhook or policy could modify Holdpoint's pods, Secrets or"
+                                        + " permissions. Exclude Holdpoint's namespaces (namespaceSelector:"
+                                        + " app.kubernetes.io/part-of NotIn [holdpoint]), or add it to the chart value"
+                                        + " `mutators`, as NAME=USER if the installer does not apply it."),
                         new Validation(
                                 "variables.agreed || " + written(values)
                                         + " || !variables.validating || variables.fresh.all(h,"
                                         + " h.server in variables.told || " + sparesTokens("h") + ")",
-                                "holdpoint/G2: this would be sent the token of each run of Holdpoint, in reviews of tokens."
-                                        + " Name the groups that it is for, add to its matchConditions: " + NO_TOKENS
-                                        + ", or name it in `mutators`, with its writer if that is not the installer")));
+                                "holdpoint/G2: This webhook would receive the tokens of Holdpoint's runs in"
+                                        + " TokenReviews. Limit it to the API groups that it needs, add the match"
+                                        + " condition " + NO_TOKENS
+                                        + ", or add it to the chart value `mutators`, as NAME=USER if the installer does"
+                                        + " not apply it.")));
     }
 
     /** By the user who is named with it, in person. No name of an object has a {@code =} in it. */

@@ -71,19 +71,21 @@ final class NamespaceRules {
                         List.of(
                                 new Validation(
                                         "request.operation != 'DELETE'",
-                                        "holdpoint/N1: the namespaces of Holdpoint are never deleted: states and settings would"
-                                                + " go with them; docs/install/uninstall.md says how Holdpoint is taken away"),
+                                        "holdpoint/N1: Holdpoint's namespaces cannot be deleted, because states and"
+                                                + " keys would be lost. To remove Holdpoint, see docs/install/uninstall.md."),
                                 new Validation(
                                         "request.operation == 'DELETE' || variables.finalize"
                                                 + " || variables.labels == variables.before || (variables.tools"
                                                 + " && (request.operation == 'CREATE' || (variables.limits && "
                                                 + Cel.installer(values) + ")))",
-                                        "holdpoint/N1: the labels of Holdpoint's namespaces are frozen: they hold the limits of"
-                                                + " its pods, and webhooks choose by them. The installer may add those of Helm"
-                                                + " and GitOps tools; label what lies in them, or a namespace of your own"),
+                                        "holdpoint/N1: The labels of Holdpoint's namespaces cannot be changed, because"
+                                                + " Pod Security and webhooks depend on them. Only the installer may add those of"
+                                                + " Helm and GitOps tools. Exclude these namespaces from the tool that labels"
+                                                + " them."),
                                 new Validation(
                                         "!variables.finalize || " + Cel.system(values, "namespace-controller"),
-                                        "holdpoint/N1: only the namespace controller finalizes Holdpoint's namespaces; wait for it")))
+                                        "holdpoint/N1: Only the namespace controller may finalize one of Holdpoint's"
+                                                + " namespaces. Wait for it to finish.")))
                 .when(
                         "ours",
                         "oldObject != null && oldObject.metadata.name in " + OURS
@@ -130,8 +132,9 @@ final class NamespaceRules {
                                                 + " && (request.namespace == 'holdpoint-agents' || variables.same"
                                                 + " || (request.operation == 'CREATE' && variables.name in " + GIVEN
                                                 + ")))))",
-                                        "holdpoint/N2: permissions, quotas, network rules and accounts of Holdpoint's namespaces are"
-                                                + " the installer's; have it install what you want changed"),
+                                        "holdpoint/N2: Only the installer may change Roles, RoleBindings, service"
+                                                + " accounts, quotas, network policies and Holdpoint's ConfigMaps in this"
+                                                + " namespace. Ask the installer to make this change."),
                                 new Validation(
                                         "request.operation != 'DELETE' || variables.kind == 'configmaps'"
                                                 + " || request.namespace == '" + Cel.RELEASE + "'"
@@ -141,15 +144,17 @@ final class NamespaceRules {
                                                 + " || !(request.namespace in " + Cel.strings(Cel.RUNS)
                                                 + " || variables.name in " + ACCOUNTS + ")"
                                                 + " : !variables.name.startsWith('holdpoint-'))",
-                                        "holdpoint/N2: what applies and agents need is not deleted, not by the installer either: an"
-                                                + " apply at work would lose its lock; docs/install/uninstall.md says what stays of a stack"),
+                                        "holdpoint/N2: This object cannot be deleted, even by the installer, because"
+                                                + " running applies or agents depend on it. To remove a stack or Holdpoint, see"
+                                                + " docs/install/uninstall.md."),
                                 // The API server itself counts what it admits, and refuses by the limits that stand
                                 // here.
                                 new Validation(
                                         "!variables.counts || request.userInfo.username == 'system:apiserver' || "
                                                 + Cel.system(values, "resourcequota-controller"),
-                                        "holdpoint/N2: what a quota of Holdpoint's counts is counted by Kubernetes alone: with other"
-                                                + " numbers the next state would find no place; have the installer change the quota")))
+                                        "holdpoint/N2: Only Kubernetes may update the status of a ResourceQuota in"
+                                                + " Holdpoint's namespaces, because wrong usage could keep a state from being"
+                                                + " stored. Ask the installer to change the quota.")))
                 .in(Cel.INSTALLED)
                 .when(
                         "no-grant",
@@ -168,13 +173,14 @@ final class NamespaceRules {
                         List.of(
                                 new Validation(
                                         Cel.installer(values) + " || " + Cel.unchanged(),
-                                        "holdpoint/N2B: what Holdpoint's identities may do is the installer's to say; have it"
-                                                + " install that, or bind a role of another name"),
+                                        "holdpoint/N2B: Only the installer may write ClusterRoles and"
+                                                + " ClusterRoleBindings whose names start with holdpoint-. Ask the installer, or"
+                                                + " choose another name."),
                                 new Validation(
                                         "request.operation != 'DELETE'",
-                                        "holdpoint/N2B: permissions that stacks need are not deleted, not by the installer"
-                                                + " either: an apply at work would lose its own; docs/install/uninstall.md says what"
-                                                + " stays of a stack")))
+                                        "holdpoint/N2B: Holdpoint's ClusterRoles and ClusterRoleBindings cannot be"
+                                                + " deleted, even by the installer, because running applies depend on them. To"
+                                                + " remove a stack or Holdpoint, see docs/install/uninstall.md.")))
                 .when(
                         "ours",
                         // What the installer may do was an administrator's to say, and stays so.
@@ -196,27 +202,29 @@ final class NamespaceRules {
                         List.of(
                                 new Validation(
                                         "request.operation != 'DELETE'",
-                                        "holdpoint/N2C: the keys of Holdpoint are never deleted: without them no state can be"
-                                                + " decrypted; docs/security/keys.md says how to use another one"),
+                                        "holdpoint/N2C: This Secret cannot be deleted, because it contains Holdpoint's"
+                                                + " keys for signing and for decrypting states. To rotate a key, see"
+                                                + " docs/security/keys.md."),
                                 new Validation(
                                         // A file may come closed by a KMS, as key.aws-kms, and go back.
                                         "request.operation == 'DELETE' || variables.old.all(name,"
                                                 + " name.replace('.aws-kms', '') in variables.now"
                                                 + " || name.replace('.aws-kms', '') + '.aws-kms' in variables.now)",
-                                        "holdpoint/N2C: no key is taken out of this Secret: without it states cannot be decrypted;"
-                                                + " put a new one beside it, as docs/security/keys.md says"),
+                                        "holdpoint/N2C: A key cannot be removed from this Secret, because stored states"
+                                                + " may need it. Add the new key and keep the old one; see docs/security/keys.md."),
                                 new Validation(
                                         // In base64 the last four characters may change when something follows.
                                         "request.operation == 'DELETE' || !('states' in variables.old)"
                                                 + " || !('states' in variables.now) || size(variables.old['states']) < 4"
                                                 + " || variables.now['states'].startsWith(variables.old['states'].substring(0,"
                                                 + " size(variables.old['states']) - 4))",
-                                        "holdpoint/N2C: each state is encrypted with the key of its time, so add a new key after"
-                                                + " the old ones in the file states; docs/security/keys.md says how"),
+                                        "holdpoint/N2C: The existing keys in the entry `states` cannot be changed,"
+                                                + " because stored states are encrypted with them. Append the new key after them;"
+                                                + " see docs/security/keys.md."),
                                 new Validation(
                                         "request.operation == 'DELETE' || !dyn(object).?immutable.orValue(false)",
-                                        "holdpoint/N2C: a Secret that never changes takes no new key, and nobody may delete this"
-                                                + " one; leave immutable out")))
+                                        "holdpoint/N2C: This Secret cannot be made immutable, because its keys could"
+                                                + " then never be rotated. Remove the field immutable.")))
                 .in(List.of(Cel.SYSTEM))
                 .when(
                         "keys",
@@ -243,9 +251,11 @@ final class NamespaceRules {
                                         List.of("pods/ephemeralcontainers", "pods/resize"),
                                         List.of("CREATE", "UPDATE"))),
                         List.of(),
-                        List.of(new Validation(
-                                "false",
-                                "holdpoint/C1: nobody steps into Holdpoint's pods; read their logs (kubectl logs)")))
+                        List.of(
+                                new Validation(
+                                        "false",
+                                        "holdpoint/C1: Interactive access to Holdpoint's pods is denied, as are"
+                                                + " proxying and resizing. Use `kubectl logs`, or `holdpoint logs` for a change.")))
                 .in(Cel.NAMESPACES);
     }
 }

@@ -62,9 +62,9 @@ final class RunPlacement {
                   && size(variables.placed) == size(variables.placement.filter(p, p != '%1$s'))
                   && variables.placed.all(p, p in variables.placement)
                   && variables.placement.all(p, p == '%1$s' || p in variables.placed))""".formatted(AUTOPILOT),
-                "holdpoint/" + id
-                        + ": a run must have exactly the installed node selector and node affinity, and no spread constraint, claim or extended resource, because its"
-                        + " node gets its tokens; name them in the values runs.nodeSelector and runs.affinity, or set"
-                        + " autopilot on GKE Autopilot (docs/install/cluster-settings.md)");
+                "holdpoint/" + id + ": A run must have exactly the installed node selector and node affinity, and"
+                        + " no spread constraint, claim or extended resource, because its node gets its"
+                        + " tokens. Set the chart values runs.nodeSelector and runs.affinity, or"
+                        + " autopilot on GKE Autopilot; see docs/install/cluster-settings.md.");
     }
 }

@@ -46,23 +46,25 @@ final class RunRules {
                                                 new Validation(
                                                         "!variables.starts || variables.controller"
                                                                 + " || (variables.attestor && variables.kind == 'render')",
-                                                        "holdpoint/R1: runs are started by the controller, and render runs"
-                                                                + " by the attestor as well; open an InfrastructureChange"),
+                                                        "holdpoint/R1: Only the operator may create Jobs in this namespace, and the"
+                                                                + " attestor those that render a plan. Propose a change to start a run, or use"
+                                                                + " another namespace for your own Job."),
                                                 new Validation(
                                                         "request.operation != 'UPDATE' || (object.spec == oldObject.spec"
                                                                 + " && " + Cel.SAME_METADATA + " && "
                                                                 + sameFinalizers(values) + ")",
-                                                        "holdpoint/R1: a run never changes; the next attempt is another"
-                                                                + " Job"),
+                                                        "holdpoint/R1: A run's Job cannot be changed. To end the run, withdraw its"
+                                                                + " change with `holdpoint cancel`, or see `holdpoint stop --help`."),
                                                 new Validation(
                                                         "request.operation != 'UPDATE' || object.?status == oldObject.?status"
                                                                 + " || " + Cel.system(values, "job-controller"),
-                                                        "holdpoint/R1: how a run fares is said by the job controller; wait for it"),
+                                                        "holdpoint/R1: Only the Job controller may update the status of a run's Job."
+                                                                + " Wait for the run to finish."),
                                                 new Validation(
                                                         "request.operation != 'DELETE' || variables.kind != 'apply'"
                                                                 + " || variables.controller",
-                                                        "holdpoint/R1: an apply run is removed by the controller, when"
-                                                                + " its end is in the ledger; withdraw the change instead"),
+                                                        "holdpoint/R1: Only the operator may delete an apply's Job, which it does once"
+                                                                + " the ledger has the outcome. To end the apply, see `holdpoint stop --help`."),
                                                 new Validation(
                                                         """
                                                 !variables.starts || (object.spec.?backoffLimit.orValue(6) == 0
@@ -70,7 +72,9 @@ final class RunRules {
                                                   && object.spec.?parallelism.orValue(1) == 1
                                                   && object.spec.?podReplacementPolicy.orValue('') == 'Failed'
                                                   && (variables.kind != 'apply' || !has(object.spec.activeDeadlineSeconds)))""",
-                                                        "holdpoint/R1: a run is one pod, tried once, and an apply has no deadline; open a change, and the controller starts its runs")),
+                                                        "holdpoint/R1: A run's Job must have one pod and no retries, and an apply must"
+                                                                + " have no deadline. Exclude Holdpoint's namespaces from any webhook that"
+                                                                + " changes Jobs.")),
                                         RunShape.validations("R1", values))
                                 .toList())
                 .in(Cel.RUNS);
@@ -91,13 +95,15 @@ final class RunRules {
                                                 new Validation(
                                                         "!variables.starts || (" + Cel.system(values, "job-controller")
                                                                 + " && " + Cel.ownedBy("object", "Job") + ")",
-                                                        "holdpoint/R2: pods of runs are made by the job controller, for"
-                                                                + " Jobs that the controller started; open a change"),
+                                                        "holdpoint/R2: Only the Job controller may create pods in this namespace, for"
+                                                                + " Holdpoint's Jobs. Propose a change to start a run, or use another namespace"
+                                                                + " for your own pod."),
                                                 new Validation(
                                                         "variables.starts || (object.spec == oldObject.spec && "
                                                                 + Cel.SAME_METADATA + " && " + sameFinalizers(values)
                                                                 + ")",
-                                                        "holdpoint/R2: the pod of a run never changes; withdraw the change to end it")),
+                                                        "holdpoint/R2: A run's pod cannot be changed. To end the run, withdraw its"
+                                                                + " change with `holdpoint cancel`, or see `holdpoint stop --help`.")),
                                         RunShape.validations("R2", values))
                                 .toList())
                 .in(Cel.RUNS);
@@ -142,11 +148,13 @@ final class RunRules {
                                 new Validation(
                                         "request.operation == 'UPDATE' || !variables.hurries || variables.ended"
                                                 + " || variables.attestor || variables.kubernetes",
-                                        "holdpoint/R2B: an apply is running in this pod, and deleting it could leave resources that are in no state."
-                                                + " To end the apply, comment `/holdpoint stop` on its pull request, or see `holdpoint stop --help`"),
+                                        "holdpoint/R2B: An apply is running in this pod, and deleting it could leave"
+                                                + " resources that are in no state. To end the apply, comment `/holdpoint stop`"
+                                                + " on its pull request, or see `holdpoint stop --help`."),
                                 new Validation(
                                         "request.operation != 'UPDATE' || variables.kubernetes || (" + same + ")",
-                                        "holdpoint/R2B: how an apply's pod fares is said by its node; look at the node")))
+                                        "holdpoint/R2B: Only the node and Kubernetes controllers may update the status"
+                                                + " of an apply's pod. If the pod is stuck, check its node.")))
                 .in(List.of(Cel.RUNS_APPLY));
     }
 }

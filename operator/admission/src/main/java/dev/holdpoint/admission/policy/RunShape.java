@@ -74,13 +74,15 @@ final class RunShape {
         return Stream.of(
                         new Validation(
                                 "variables.notes.all(k, variables.notes[k].matches(" + FORMS + "[?k].orValue('.*')))",
-                                "its annotations name a run endpoint by address and pin, and an order by number"),
+                                "A run's holdpoint.dev/ annotations must be well formed, with an IP address as"
+                                        + " the endpoint"),
                         new Validation(
                                 "variables.containers.all(c, !(c.name in " + OURS + ") || (c.image in "
                                         + Cel.strings(values.images()) + """
                                   && !has(c.command) && c.?args.orValue([])
                                   == ['run', string(variables.kind), '--as', string(c.name == 'engine-run' ? 'wrapper' : c.name)]))""",
-                                "companion, render and engine-run have the installed image, by digest, and its arguments"),
+                                "The containers companion, render and engine-run must use the installed image,"
+                                        + " by digest, with its standard arguments"),
                         new Validation(
                                 "variables.containers.all(c, c.name in " + OURS + """
                                  || (c.name == 'tools' && !has(c.args)
@@ -92,13 +94,12 @@ final class RunShape {
                                     ['/bin/cp', '/engine/tofu', '/etc/hostname', '/engine-volume/'],
                                     ['/bin/cp', '/engine/terraform', '/etc/hostname', '/engine-volume/'],
                                     ['/bin/cp', '-R', '/providers/.', '/providers-volume/']]))""",
-                                "every other container is engine, tools or provider-*, an image by digest that copies its files"
-                                        + " and does nothing else"),
+                                "A run cannot have extra containers, other than engine, tools and provider-*,"
+                                        + " which only copy files from an image pinned by digest"),
                         new Validation(
                                 """
                                 variables.containers.all(c, !has(c.envFrom) && !has(c.lifecycle) && !has(c.workingDir)
-                                  && !has(c.livenessProbe) && !has(c.readinessProbe) && !has(c.startupProbe))""",
-                                "nothing else runs in its containers: no probes, no hooks, no environment from elsewhere"),
+                                  && !has(c.livenessProbe) && !has(c.readinessProbe) && !has(c.startupProbe))""", "A run's containers cannot have probes, lifecycle hooks, envFrom or workingDir"),
                         new Validation(
                                 "variables.containers.all(c, c.?env.orValue([]).all(e, (c.name in " + OURS
                                         + " && (" + PodIdentity.VARIABLE + " || "
@@ -109,8 +110,8 @@ final class RunShape {
                                         + values.statesKey()
                                         + "' : e.?valueFrom.?fieldRef.?fieldPath.orValue('') == " + FIELDS
                                         + "[?e.name].orValue('-')))))",
-                                "the environment is the sidecar's, from the pod itself, and the installed pin and key;"
-                                        + " other containers have only the installed proxy and authorities"),
+                                "A run's containers cannot have extra environment variables, or values other"
+                                        + " than the installed ones"),
                         new Validation(
                                 "variables.volumes.all(v, has(v.projected) ? v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name == 'api-token'"
                                         + " ? variables.kind == 'apply' && " + PodIdentity.API_TOKEN
@@ -118,26 +119,31 @@ final class RunShape {
                                         + " ? s.?serviceAccountToken.?audience.orValue('') == 'holdpoint-handover'"
                                         + " : " + PodIdentity.CLOUD_TOKEN + ")"
                                         + " : has(v.emptyDir) && v.name in " + PLACES + ")",
-                                "its volumes are memory, disk, and tokens for its run endpoint and its cloud; it mounts no Secret"),
+                                "A run can have only Holdpoint's emptyDir volumes and projected tokens, and"
+                                        + " cannot mount a Secret"),
                         new Validation(
                                 "variables.containers.all(c, !(c.name in " + OURS
                                         + ") || c.?volumeMounts.orValue([]).all(m, !has(m.subPath) && !has(m.subPathExpr) && ("
                                         + PLACES
                                         + "[?m.name].orValue('') == m.mountPath || (!(m.name in " + PLACES
                                         + ") && " + PodIdentity.TOKEN_PLACE + "))))",
-                                "each volume has its place"),
+                                "A run's volumes must be mounted at their standard paths, without subPath"),
                         new Validation(
                                 """
                                 variables.containers.all(c, c.name == 'companion' || c.?volumeMounts.orValue([]).all(m,
                                   !(m.name in ['handover-token', 'api-token', 'git-objects', 'companion'])
                                     && (!(m.name.startsWith('own-') || m.name.startsWith('tmp-'))
                                       || m.name.endsWith('-' + c.name))))""",
-                                "tokens and what Git gave are the sidecar's alone, and no container reaches another one's own"),
-                        new Validation("""
+                                "Only a run's sidecar may mount the Kubernetes tokens and the Git objects, and"
+                                        + " no container may mount another's private volume"),
+                        new Validation(
+                                """
                                 variables.containers.all(c, c.name in ['companion', 'render', 'engine-run']
                                   || c.?volumeMounts.orValue([]).all(m,
                                     [m.name, m.mountPath] in (c.name == 'tools' ? [['tools', '/tools-volume']]
-                                       : [['engine', '/engine-volume'], ['providers', '/providers-volume']])))""", "what brings files sees the volume that it fills, and nothing else"),
+                                       : [['engine', '/engine-volume'], ['providers', '/providers-volume']])))""",
+                                "A container that copies an engine, tools or providers may mount only the"
+                                        + " volume that it fills"),
                         new Validation(
                                 """
                                 size(variables.containers) == 0 || (
@@ -152,20 +158,21 @@ final class RunShape {
                                   && !has(variables.pod.spec.dnsConfig)
                                   && (variables.kind != 'apply' || (!has(variables.pod.spec.activeDeadlineSeconds)
                                     && variables.pod.spec.?terminationGracePeriodSeconds.orValue(0) >= 120)))""",
-                                "its pod mounts no token by itself, is tried once, shares no processes and nothing of its"
-                                        + " node, asks the cluster for addresses, finds its node by the scheduler, and an"
-                                        + " apply has the time it needs"),
+                                "A run's pod cannot automount a token, restart, share processes, use host"
+                                        + " namespaces or ports, or set nodeName, hostAliases or dnsConfig, and an apply"
+                                        + " needs a grace period of at least 120 seconds and no deadline"),
                         // Of an apply rule R3 asks it.
                         new Validation(
                                 """
                                 size(variables.containers) == 0 || variables.kind == 'apply'
                                   || variables.pod.spec.?serviceAccountName.orValue('') == (variables.kind == 'render' ? 'render'
                                     : variables.pod.?metadata.?labels[?'holdpoint.dev/stack'].orValue('-'))""",
-                                "a render run works under the account that may do nothing, and a plan run under that of its"
+                                "A render run must use the service account render, and a plan run that of its"
                                         + " stack"))
                 .map(part -> new Validation(
                         part.cel(),
-                        "holdpoint/" + id + ": this is no run of Holdpoint: " + part.message()
-                                + "; open a change, and the controller starts its runs"));
+                        "holdpoint/" + id + ": " + part.message()
+                                + ". Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs,"
+                                + " and install the Deployments and the admission policies with the same values."));
     }
 }

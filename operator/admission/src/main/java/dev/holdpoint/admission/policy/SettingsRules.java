@@ -40,37 +40,42 @@ final class SettingsRules {
                                         + " || variables.installer"
                                         + " || (variables.attestor && (variables.state ? variables.created"
                                         + " : request.resource.resource != 'changerepositories' && (request.resource.resource != 'approverrosters' || !variables.created)))",
-                                "holdpoint/S1: settings are written by the installer, in a version that people signed"
-                                        + " (holdpoint settings sign); sign it and have the installer apply it"),
+                                "holdpoint/S1: Only the installer may apply Holdpoint's settings. Change them"
+                                        + " by signed pull request, or sign them with `holdpoint settings sign` and ask"
+                                        + " the installer to apply them."),
                         new Validation(
                                 "!variables.settings || !variables.status || variables.controller || variables.attestor",
-                                "holdpoint/S1: the status of settings is written by the controller and the attestor; edit its spec"),
+                                "holdpoint/S1: Only the operator and the attestor may update the status of"
+                                        + " settings. Edit the spec instead."),
                         new Validation(
                                 "request.resource.resource != 'changerepositories' || !variables.status || variables.attestor"
                                         + " || object.?status.?undelivered == oldObject.?status.?undelivered",
-                                "holdpoint/S1: only the attestor writes status.undelivered, which has the end of a wait; leave it as it is"),
+                                "holdpoint/S1: Only the attestor may set status.undelivered. Leave that field"
+                                        + " unchanged."),
                         new Validation(
                                 "!variables.exception || !variables.status || " + Cel.account("canary"),
-                                "holdpoint/S1: whether an exception was used is written by the canary; `holdpoint doctor`"
-                                        + " says what it sees"),
+                                "holdpoint/S1: Only the canary may update the status of a BreakGlass. Run"
+                                        + " `holdpoint doctor` to see whether it was accepted."),
                         new Validation(
                                 "!variables.state || !variables.created || (object.metadata.name == object.spec.stack"
                                         + " && object.spec.applyAccount == object.spec.stack)",
-                                "holdpoint/S1: a StackState and its apply account are named as their stack; give all three one name"),
+                                "holdpoint/S1: A StackState and its apply account must have the name of their"
+                                        + " stack. Set metadata.name and spec.applyAccount to the value of spec.stack."),
                         new Validation(
                                 "request.resource.resource != 'infrastructurestacks' || variables.status"
                                         + " || (object.spec.?accounts.?apply.orValue(object.metadata.name) == object.metadata.name"
                                         + " && object.spec.?accounts.?plan.orValue(object.metadata.name) == object.metadata.name)",
-                                "holdpoint/S1: spec.accounts.plan and apply are named as the stack: rules F5, L2 and R1 know"
-                                        + " its accounts by that name; name them so"),
+                                "holdpoint/S1: spec.accounts.plan and spec.accounts.apply must equal the"
+                                        + " stack's name. Remove spec.accounts to use that default."),
                         new Validation(
                                 "request.resource.resource != 'infrastructurestacks' || !variables.created || size(object.metadata.name) <= 63",
-                                "holdpoint/S1: a stack's name labels its runs, so it has at most 63 characters; choose a shorter one"),
+                                "holdpoint/S1: A stack's name can have at most 63 characters, because it is"
+                                        + " used as a label. Choose a shorter one."),
                         new Validation(
                                 "!variables.exception || !variables.created || (" + Cel.BREAK_GLASS
                                         + " && object.spec.requester == request.userInfo.username)",
-                                "holdpoint/S1: an exception is made by a person of the group holdpoint-breakglass, in"
-                                        + " their own name; ask one of them")));
+                                "holdpoint/S1: Only a member of the group holdpoint-breakglass may create a"
+                                        + " BreakGlass. Ask one to create it, with their own user name in spec.requester.")));
     }
 
     /** S2: plans. */
@@ -84,10 +89,12 @@ final class SettingsRules {
                         new Validation(
                                 "request.operation != 'CREATE' || (variables.controller && request.namespace == '"
                                         + Cel.STATE + "')",
-                                "holdpoint/S2: plans are stored by the controller, in holdpoint-state; open an InfrastructureChange and it makes one"),
+                                "holdpoint/S2: Only the operator may create an InfrastructurePlan, and only in"
+                                        + " holdpoint-state. Propose a change to get a plan."),
                         new Validation(
                                 // That its spec never changes is the kind's own rule.
                                 "request.operation != 'UPDATE' || object.metadata.?labels == oldObject.metadata.?labels",
-                                "holdpoint/S2: a plan is found by its labels, which never change; write into its annotations")));
+                                "holdpoint/S2: The labels of an InfrastructurePlan cannot be changed. Use an"
+                                        + " annotation instead.")));
     }
 }

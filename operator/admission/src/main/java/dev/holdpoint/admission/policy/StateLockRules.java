@@ -81,17 +81,19 @@ final class StateLockRules {
                 List.of(
                         new Validation(
                                 "variables.apply || variables.tidies || variables.unlocks || variables.recovers",
-                                "holdpoint/L2: lock and state are written by the apply pod that holds the lock, under its"
-                                        + " stack's own account; the attestor may only clear the holder, clear unmerged"
-                                        + " and raise the ledger head. To free a lock by force takes two people of the group"
-                                        + " holdpoint-breakglass: one annotates this object with " + UNLOCK
-                                        + "=<fence>:<their own user name>, another one clears status.lock"),
+                                "holdpoint/L2: Only the apply pod that holds the lock may update a stack's lock"
+                                        + " and state. Freeing a lock by force requires two people of the group"
+                                        + " holdpoint-breakglass: see `holdpoint state unlock --help`. By hand, one"
+                                        + " annotates this object with " + UNLOCK
+                                        + "=<fence>:<their own user name>, and the other clears status.lock."),
                         new Validation(
                                 "variables.attestor || " + same("ledger"),
-                                "holdpoint/L2: the ledger head is raised by the attestor alone; it follows the branch holdpoint-ledger"),
+                                "holdpoint/L2: Only the attestor may update status.ledger, which follows the"
+                                        + " branch holdpoint-ledger. Leave that field unchanged."),
                         new Validation(
                                 "variables.attestor || " + same("recovery"),
-                                "holdpoint/L2: only the attestor sets status.recovery, from a signed takeover; see docs/operate/disaster-recovery.md")));
+                                "holdpoint/L2: Only the attestor may set status.recovery, from a signed"
+                                        + " takeover. To recover a stack, see docs/operate/disaster-recovery.md.")));
     }
 
     /** L3: what one person confirms is one holding of the lock, by its fence; another one frees it under L2. */
@@ -106,8 +108,9 @@ final class StateLockRules {
                                 + ") || (oldObject != null && " + Cel.BREAK_GLASS
                                 + " && oldObject.?status.?lock.hasValue()"
                                 + " && variables.said == " + Cel.FENCE + " + request.userInfo.username)",
-                        "holdpoint/L3: " + UNLOCK + " is <fence>:<your own user name>, written by a person of the group"
-                                + " holdpoint-breakglass while the lock is held; the fence is status.fence")));
+                        "holdpoint/L3: Only a member of the group holdpoint-breakglass may set " + UNLOCK
+                                + ", and only while the stack is locked. Set it to <status.fence>:<your own user"
+                                + " name>.")));
     }
 
     private static String confirmed(String object) {

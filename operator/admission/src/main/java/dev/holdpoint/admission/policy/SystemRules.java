@@ -76,16 +76,18 @@ final class SystemRules {
                 new Validation(
                         "!(variables.kind in ['deployments', 'cronjobs']) || variables.same || "
                                 + Cel.installer(values),
-                        "holdpoint/R4: what runs in holdpoint-system is installed, changed and restarted by"
-                                + " the installer alone; have it install what you want changed"),
+                        "holdpoint/R4: Only the installer may create, change, scale or restart"
+                                + " workloads in holdpoint-system. Ask the installer to make this change."),
                 new Validation(
                         "request.operation != 'DELETE'",
-                        "holdpoint/R4: what runs in holdpoint-system is not deleted, not by the installer either;"
-                                + " have it scale it to 0 (kubectl scale), or see docs/install/uninstall.md"),
+                        "holdpoint/R4: Deployments in holdpoint-system cannot be deleted, even by the"
+                                + " installer. The installer can stop one with `kubectl scale --replicas=0`. To"
+                                + " remove Holdpoint, see docs/install/uninstall.md."),
                 new Validation(
                         "variables.kind in ['deployments', 'cronjobs'] || variables.same || variables.made",
-                        "holdpoint/R4: pods in holdpoint-system are made by Kubernetes from what the installer"
-                                + " installed, and never change: whoever runs one there is the attestor; run yours in another namespace"));
+                        "holdpoint/R4: Only Kubernetes may create or change pods and their controllers"
+                                + " in holdpoint-system, because a pod there could act as the attestor. Run your"
+                                + " workload in another namespace."));
     }
 
     /** R4, the other way to somebody's pod: bring it onto a node of one's own. */
@@ -95,16 +97,14 @@ final class SystemRules {
                         "placing a pod of ours on a node of somebody's choice, which gets its token",
                         List.of(new Resources("", List.of("pods/binding", "bindings"), List.of("CREATE"))),
                         List.of(),
-                        List.of(
-                                new Validation(
-                                        "request.userInfo.username in "
-                                                + Cel.strings(
-                                                        List.of(ControlPlaneUsers.SCHEDULER, ControlPlaneUsers.FARGATE))
-                                                + " || "
-                                                + Cel.named(
-                                                        values.controlPlane().schedulers()),
-                                        "holdpoint/R4B: pods of Holdpoint are placed by the scheduler alone: their node gets their"
-                                                + " tokens; delete it if it must go elsewhere, or name the scheduler in `schedulers`")))
+                        List.of(new Validation(
+                                "request.userInfo.username in "
+                                        + Cel.strings(List.of(ControlPlaneUsers.SCHEDULER, ControlPlaneUsers.FARGATE))
+                                        + " || "
+                                        + Cel.named(values.controlPlane().schedulers()),
+                                "holdpoint/R4B: Only the scheduler may bind Holdpoint's pods to a node, because"
+                                        + " that node gets their tokens. If this user is a scheduler, add it to the chart"
+                                        + " value `schedulers`.")))
                 .in(Cel.PODS);
     }
 }

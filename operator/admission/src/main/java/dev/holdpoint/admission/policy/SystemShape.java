@@ -12,9 +12,9 @@ final class SystemShape {
     /** What Kubernetes mounts by itself, so that a pod can ask the API server. */
     private static final String TOKEN = "kube-api-access-";
 
-    private static final String LEAVE =
-            "; leave holdpoint-system out of the webhook that changed it, or install Deployments and rules"
-                    + " with the same values";
+    private static final String REMEDY =
+            ". Exclude holdpoint-system from any webhook that changes pods, and install the"
+                    + " Deployments and the admission policies with the same values.";
 
     private SystemShape() {}
 
@@ -38,11 +38,13 @@ final class SystemShape {
                                   && !has(c.command) && !has(c.workingDir) && !has(c.lifecycle)
                                   && !c.?livenessProbe.?exec.hasValue() && !c.?readinessProbe.?exec.hasValue()
                                   && !c.?startupProbe.?exec.hasValue())""",
-                                "the installed image, by digest, and the program of their account"),
+                                "must run the installed image, by digest, with their service account's program"
+                                        + " and no init containers, hooks or exec probes"),
                         new Validation(
                                 "variables.containers.all(c, !has(c.envFrom) && c.?env.orValue([]).all(e, "
                                         + environment(values) + "))",
-                                "the installed environment"),
+                                "cannot have extra environment variables, or values other than the installed"
+                                        + " ones"),
                         new Validation(
                                 """
                                 variables.spec.?volumes.orValue([]).all(v, v.name in ['tmp', 'provider-cache', 'no-token'] ? has(v.emptyDir)
@@ -50,7 +52,8 @@ final class SystemShape {
                                     ? v.?secret.?secretName.orValue('') in ['operator-' + v.name, 'attestor-' + v.name]
                                   : has(v.projected) && v.projected.?sources.orValue([]) != null && v.projected.sources.all(s, v.name.startsWith('%s')
                                     ? %s : %s))""".formatted(TOKEN, PodIdentity.API_TOKEN, PodIdentity.CLOUD_TOKEN),
-                                "memory, their own credentials and tokens for the API server and their cloud for files"),
+                                "can have only Holdpoint's emptyDir volumes, their own Secrets, and tokens for"
+                                        + " the API server and the cloud"),
                         new Validation(
                                 """
                                 variables.containers.all(c, c.name == 'provider-cache' || c.?volumeMounts.orValue([]).all(m, !has(m.subPath)
@@ -59,19 +62,17 @@ final class SystemShape {
                                       'signing': '/etc/holdpoint/signing'}[m.name]
                                     : m.name.startsWith('%s') ? m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount'
                                     : %s)))""".formatted(TOKEN, PodIdentity.TOKEN_PLACE),
-                                "each file in its place, and none over the program"),
+                                "must mount their volumes at the standard paths, without subPath"),
                         // A mount at the token's path keeps Kubernetes from adding the token.
                         new Validation("""
                         variables.containers.all(c, c.name != 'provider-cache' || c.?volumeMounts.orValue([]).all(m,
                           !has(m.subPath) && !has(m.subPathExpr) && [m.name, m.mountPath] in [['provider-cache', '/tmp'],
-                            ['no-token', '/var/run/secrets/kubernetes.io/serviceaccount']]))""", "no key and no token in the container provider-cache"),
-                        new Validation(
-                                """
+                            ['no-token', '/var/run/secrets/kubernetes.io/serviceaccount']]))""", "cannot mount a key or a token in the container provider-cache"),
+                        new Validation("""
                                 !has(variables.spec.nodeName) && !has(variables.spec.hostAliases) && !has(variables.spec.dnsConfig)
-                                  && !variables.spec.?shareProcessNamespace.orValue(false)""",
-                                "a node from the scheduler, addresses from the cluster, and processes of their own"))
+                                  && !variables.spec.?shareProcessNamespace.orValue(false)""", "cannot set nodeName, hostAliases, dnsConfig or shareProcessNamespace"))
                 .map(part -> new Validation(
-                        part.cel(), "holdpoint/R4: pods in holdpoint-system have " + part.message() + LEAVE));
+                        part.cel(), "holdpoint/R4: Pods in holdpoint-system " + part.message() + REMEDY));
     }
 
     /**

@@ -44,7 +44,7 @@ final class ExpiryMarksTest {
         String run = "system:serviceaccount:holdpoint-runs-apply:shop";
 
         assertThat(answer(run, "", PLAIN)).isEmpty();
-        assertThat(answer(run, "", MARKED)).contains("only the attestor marks");
+        assertThat(answer(run, "", MARKED)).contains("Only the attestor may mark");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +43,25 @@ class RuleTextTest {
     @Test
     void what_an_installation_chose_is_no_change() {
         assertThat(RuleText.problems(stored, Profile.API)).isEmpty();
+    }
+
+    /** The CLI is upgraded first, so {@code doctor} reads policies that have the previous release's messages. */
+    @Test
+    void policies_with_other_messages_count_as_changed_and_still_show_whom_they_trust() {
+        Map<String, String> chosen = RuleText.chosen(stored, Profile.API);
+        String signed = RuleText.digest(stored).hex();
+
+        stored.forEach(object -> object.at("/spec/validations")
+                .forEach(validation -> ((ObjectNode) validation).put("message", "another wording")));
+
+        assertThat(RuleText.problems(stored, Profile.API))
+                .hasSameSizeAs(Policies.of(INSTALLED))
+                .allMatch(problem -> problem.endsWith(" was changed"));
+        assertThat(RuleText.digest(stored).hex()).isNotEqualTo(signed);
+        assertThat(RuleText.chosen(stored, Profile.API))
+                .containsEntry("mutator", "'pod-identity-webhook'")
+                .containsEntry("controllerManager", chosen.get("controllerManager"))
+                .containsEntry("scheduler", chosen.get("scheduler"));
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The pods that the job controller makes of the controller's own Jobs; their image is another one than on paper. */
 class RunShapeTest {
     private static final YAMLMapper YAML = new YAMLMapper();
-    private static final String FORM = "its annotations name a run endpoint";
+    private static final String FORM = "annotations must be well formed";
 
     private static String answer(String kind, String annotation, String value) throws IOException {
         try (InputStream job = RunShapeTest.class.getResourceAsStream("/run-jobs/" + kind + ".yaml")) {
@@ -40,7 +40,9 @@ class RunShapeTest {
     @ParameterizedTest
     @ValueSource(strings = {"plan", "render", "apply"})
     void what_the_controller_writes_has_its_form(String kind) throws IOException {
-        assertThat(answer(kind, "", "")).contains("have the installed image").doesNotContain(FORM);
+        assertThat(answer(kind, "", ""))
+                .contains("must use the installed image")
+                .doesNotContain(FORM);
         assertThat(answer(kind, "desk", "https://[fd00::7]:8443")).doesNotContain(FORM);
     }
 
@@ -61,7 +63,7 @@ class RunShapeTest {
                 """.formatted("1".repeat(64), volume);
         String answer = Paper.answer(
                 "r2", new Write("system:kube-controller-manager", "pods", "holdpoint-runs-apply", "", pod));
-        assertThat(answer.contains("it mounts no Secret")).as(answer).isEqualTo(refused);
+        assertThat(answer.contains("cannot mount a Secret")).as(answer).isEqualTo(refused);
     }
 
     /** A plan reads the cloud of whoever's account it has, with code that nobody has seen yet. */
@@ -87,7 +89,7 @@ class RunShapeTest {
                 """.formatted(account, "1".repeat(64));
         String answer = Paper.answer(
                 "r2", new Write("system:kube-controller-manager", "pods", "holdpoint-runs-" + kind, "", pod));
-        assertThat(answer.contains("works under the account")).as(answer).isEqualTo(refused);
+        assertThat(answer.contains("must use the service account")).as(answer).isEqualTo(refused);
     }
 
     /** The companion believes them; a name could be made to mean another address. */

@@ -79,7 +79,7 @@ class SystemShapeTest {
     void nobody_chooses_its_node_or_its_addresses(String chosen) throws IOException {
         JsonNode attestor = deployments().get(1);
         ((ObjectNode) attestor.at("/spec/template/spec")).setAll((ObjectNode) YAML.readTree(chosen));
-        assertThat(born(attestor, "attestor")).contains("a node from the scheduler");
+        assertThat(born(attestor, "attestor")).contains("cannot set nodeName");
     }
 
     @ParameterizedTest
@@ -95,7 +95,8 @@ class SystemShapeTest {
         JsonNode attestor = deployments().get(1);
         ((ArrayNode) attestor.at("/spec/template/spec/containers/1/volumeMounts")).add(YAML.readTree(mount));
 
-        assertThat(born(attestor, "attestor")).contains("no key and no token in the container provider-cache");
+        assertThat(born(attestor, "attestor"))
+                .contains("cannot mount a key or a token in the container provider-cache");
     }
 
     @Test

@@ -32,23 +32,23 @@ class BadSettingsTest {
         ChangePolicy | tiers: [{tier: Normal, approvals: 0.9}] | spec.tiers[0].approvals: expected a whole number
         ChangePolicy | tiers: [{tier: '0', approvals: 1}] | spec.tiers[0].tier: expected one of
         ChangePolicy | massDestroy: {percent: 5000} | spec.massDestroy.percent: expected at most 100, found 5000
-        ChangePolicy | freezes: [{from: '2027-01-02T00:00:00Z', until: '2026-12-24T00:00:00Z', reason: a}] | a freeze ends after it begins
-        ChangePolicy | windows: [{days: [Monday], from: '09:00', until: '16:00', zone: Europe/Nowhere}] | no clock shows the time
-        ChangePolicy | standing: [STANDING, STANDING] | two auto-approval rules have one name
-        ChangePolicy | standing: [{name: a, types: [x_y], effects: [Update], UNTIL}] | attributes say what an Update may change
-        ChangePolicy | standing: [{name: a, types: ['x_*'], effects: [Create], UNTIL}] | an auto-approval rule names each type in full
-        ChangePolicy | standing: [{name: a, types: [x_y], effects: [Create], until: '2027-02-31T00:00:00Z', uses: 1, atMost: 1}] | an auto-approval rule ends on a day
-        DeletionGuard | reason: a | a guard names what it covers
+        ChangePolicy | freezes: [{from: '2027-01-02T00:00:00Z', until: '2026-12-24T00:00:00Z', reason: a}] | a freeze must end after it begins
+        ChangePolicy | windows: [{days: [Monday], from: '09:00', until: '16:00', zone: Europe/Nowhere}] | this time zone is unknown
+        ChangePolicy | standing: [STANDING, STANDING] | two auto-approval rules have the same name
+        ChangePolicy | standing: [{name: a, types: [x_y], effects: [Update], UNTIL}] | needs attributes with the effect Update
+        ChangePolicy | standing: [{name: a, types: ['x_*'], effects: [Create], UNTIL}] | cannot use wildcards in types
+        ChangePolicy | standing: [{name: a, types: [x_y], effects: [Create], until: '2027-02-31T00:00:00Z', uses: 1, atMost: 1}] | an auto-approval rule's until must be a valid time
+        DeletionGuard | reason: a | a guard must say which resources it covers
         DeletionGuard | types: [] | spec.types: expected at least 1 items, found 0
         DeletionGuard | types: [x], stack: A_B | spec.stack: expected a text that matches
-        DeletionGuard | types: [x], lifts: [{address: x.a, until: '2020-01-01T00:00:00Z'}] | a lift ends on a day
-        DeletionGuard | types: [x], lifts: [{address: x.a, until: '2027-01-01T00:00:00Z', backup: {BACKUP}}] | a copy is made before
+        DeletionGuard | types: [x], lifts: [{address: x.a, until: '2020-01-01T00:00:00Z'}] | a lift's until must be a valid time
+        DeletionGuard | types: [x], lifts: [{address: x.a, until: '2027-01-01T00:00:00Z', backup: {BACKUP}}] | a backup cannot be restored before it was taken
         InfrastructureStack | engine: {name: Terraform} | any other engine needs version
         InfrastructureStack | engine: {name: Terraform, version: 1.9.8, upgrades: Allow, sha256: DIGEST} | sha256 pins one release
         InfrastructureStack | moduleDownloads: {hosts: [git.example]} | moduleDownloads needs capabilities
         InfrastructureStack | observe: {backend: s3, config: [{name: bucket, value: a}]} | observe needs capabilities
-        InfrastructureStack | stage: Production, disposable: {until: '2027-01-01'} | production is never disposable
-        InfrastructureStack | stage: Development, disposable: {until: '2027-02-31'} | a stack is disposable until a day
+        InfrastructureStack | stage: Production, disposable: {until: '2027-01-01'} | a production stack cannot be disposable
+        InfrastructureStack | stage: Development, disposable: {until: '2027-02-31'} | disposable.until must be a valid date
         """.replace("STANDING", "{name: a, types: [x_y], effects: [Create], UNTIL}")
             .replace("DIGEST", "a".repeat(64))
             .replace("UNTIL", "until: '2027-01-01T00:00:00Z', uses: 1, atMost: 1")

@@ -79,7 +79,7 @@ final class EditValidation {
             case DeletionGuard guard ->
                 inForce.find(DeletionGuard.class, name)
                         .filter(old -> !old.getSpec().stack.equals(guard.getSpec().stack))
-                        .map(old -> "a guard stays with its stack; add a guard with another name");
+                        .map(old -> "a guard's stack cannot be changed; add a guard with another name");
             case InfrastructureStack stack ->
                 Optional.of(inForce.repository().getMetadata().getName())
                         .filter(own -> !own.equals(stack.getSpec().repository))
