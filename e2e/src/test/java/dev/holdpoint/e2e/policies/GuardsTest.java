@@ -74,12 +74,12 @@ class GuardsTest {
     @Test
     void plans_are_stored_by_the_controller_alone() {
         Attempt.of(() -> cast.mallory()
-                        .resource(PlanObjects.of("plan-x"))
+                        .resource(PlanObjects.of("plan-never-stored"))
                         .dryRun()
                         .create())
                 .mustBeDeniedBy("holdpoint-s2");
         Attempt.of(() -> cast.controller()
-                        .resource(PlanObjects.of("plan-x"))
+                        .resource(PlanObjects.of("plan-never-stored"))
                         .dryRun()
                         .create())
                 .mustPass();
