@@ -75,6 +75,9 @@ final class SeveralStacks {
     /** The runs that the test lets start. */
     Predicate<RunRequest> playing = run -> true;
 
+    /** What people do while an engine applies. The roles see it together with the outcome. */
+    Runnable duringApply = () -> {};
+
     /** Counts from the next {@link #restart}. */
     int concurrentPlans = Installation.USUAL_CONCURRENT_PLANS;
 
@@ -310,6 +313,7 @@ final class SeveralStacks {
         if (given.isPresent() && run.kind() == RunKind.APPLY) {
             pods.apply(given.get(), it -> ShopGate.of(world, ports, it, () -> {}, change, PendingRuns.pod(run)));
             applies.add(run.stack());
+            duringApply.run();
         } else if (given.isPresent()) {
             String round = run.change().uid + " " + run.round();
             if (run.kind() == RunKind.RENDER && !renders.containsKey(round)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.git.CommitDraft;
+import dev.holdpoint.reconcile.commits.MergeRule;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;
@@ -58,11 +59,18 @@ class ThreeWayMergeTest {
     }
 
     private void assertMergesLikeGit(String side) {
+        for (MergeRule rule : MergeRule.values()) {
+            assertMergesLikeGit(rule, side);
+        }
+    }
+
+    /** A proposal that Git can merge has the commit that earlier releases built for it. */
+    private void assertMergesLikeGit(MergeRule rule, String side) {
         String base = fetched().base();
         String merged = repository.write(new CommitDraft(
                 List.of(base),
                 Optional.of(base),
-                ThreeWayMerge.of(repository, base, side).orElseThrow().writes(),
+                ThreeWayMerge.of(repository, rule, base, side).orElseThrow().writes(),
                 PreviewCommit.OPERATOR,
                 PreviewCommit.OPERATOR,
                 Drafts.WHEN,

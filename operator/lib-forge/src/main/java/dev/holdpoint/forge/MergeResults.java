@@ -7,9 +7,6 @@ import java.util.Optional;
 
 /** The outcomes of a merge that all forges share. */
 public final class MergeResults {
-    public static final MergeResult NO_REBASE = new MergeResult.Refused(
-            "the repository allows only a rebase, which would conflict or give other files than the applied ones; squash the branch");
-
     private MergeResults() {}
 
     /**

@@ -12,8 +12,6 @@ import java.util.stream.Stream;
 /** The wording of the unmet rules that all forges share. */
 public final class UnmetRules {
     public static final UnmetRule DRAFT = new UnmetRule(Kind.DRAFT, "the pull request is a draft");
-    public static final UnmetRule CONFLICT =
-            new UnmetRule(Kind.MERGE_REFUSED, "the pull request conflicts with the base branch");
 
     public static final UnmetRule THREADS = new UnmetRule(Kind.MERGE_REFUSED, "a review thread is not resolved");
 

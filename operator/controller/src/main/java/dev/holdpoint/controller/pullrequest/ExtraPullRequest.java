@@ -14,6 +14,7 @@ import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.reconcile.commits.MergeRule;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -85,7 +86,8 @@ final class ExtraPullRequest {
                 && CommitText.trailers(repository.commit(source), ChangeMessage.BRANCH)
                         .contains(branch)
                 && !repository.contains(context.baseHead(), source)
-                && ThreeWayMerge.giveTheSame(repository, context.baseHead(), head, repository.write(merge));
+                && ThreeWayMerge.giveTheSame(
+                        repository, MergeRule.GIT, context.baseHead(), head, repository.write(merge));
     }
 
     private Optional<Forge.PullRequest> findOpen() {

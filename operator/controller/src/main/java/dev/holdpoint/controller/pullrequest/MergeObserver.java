@@ -22,6 +22,7 @@ import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.ports.git.UntrustedRef;
+import dev.holdpoint.reconcile.commits.MergeRule;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -171,7 +172,12 @@ final class MergeObserver {
     private Content content(String commit) {
         Repository repository = context.repository();
         if (isComplete(commit)
-                && ThreeWayMerge.giveTheSame(repository, merge.parents().getFirst(), commit, repository.write(merge))) {
+                && ThreeWayMerge.giveTheSame(
+                        repository,
+                        MergeRule.of(context.change()),
+                        merge.parents().getFirst(),
+                        commit,
+                        repository.write(merge))) {
             return new Content.Applied();
         }
         boolean mixed = parts.stacks()

@@ -10,7 +10,9 @@ import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.ports.git.CommitDraft.FileWrite;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.reconcile.commits.MergeRule;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;
@@ -67,15 +69,19 @@ record NeutralCommits(Changes changes, SshSigner operator, Clock clock) {
         if (context.repository().contains(head, base)) {
             return new Pushed(Reply.DONE, head);
         }
-        return ThreeWayMerge.of(context.repository(), base, head)
+        MergeRule rule = MergeRule.ofBranch(pull.head());
+        String reason =
+                rule == MergeRule.PROPOSAL && context.pullRequestCommits().conflictsOnlyInGit(head)
+                        ? "Both branches add blocks at the same place.\n\n" + ChangeMessage.ADDED_BLOCKS + ": kept"
+                        : "The base branch requires this branch to be up to date.";
+        return ThreeWayMerge.of(context.repository(), rule, base, head)
                 .filter(merge -> merge.conflicts().isEmpty())
                 .map(merge -> push(
                         context,
                         pull,
                         List.of(head, base),
                         merge.writes(),
-                        "Merge branch '" + pull.base()
-                                + "'\n\nThe base branch requires this branch to be up to date.\n"))
+                        "Merge branch '" + pull.base() + "'\n\n" + reason + "\n"))
                 .orElseGet(() -> new Pushed(new Reply.Denied("it conflicts with " + pull.base()), head));
     }
 

@@ -12,6 +12,7 @@ import dev.holdpoint.ports.git.RefMove;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
+import dev.holdpoint.reconcile.commits.MergeRule;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;
@@ -126,7 +127,8 @@ public record PullRequestBranch(ChangeContext context, String name, SshSigner op
         boolean current = commits.downToSource(head).stream()
                         .anyMatch(commit ->
                                 trailers(commit, ChangeMessage.UID).equals(uids) && context.isSignedByOperator(commit))
-                && ThreeWayMerge.giveTheSame(context.repository(), commits.base(), head, edits.get());
+                && ThreeWayMerge.giveTheSame(
+                        context.repository(), MergeRule.of(context.change()), commits.base(), head, edits.get());
         return current ? head : revision(head, edits.get());
     }
 
@@ -142,7 +144,9 @@ public record PullRequestBranch(ChangeContext context, String name, SshSigner op
         return repository.write(new CommitDraft(
                 repository.contains(head, onto) ? List.of(head) : List.of(head, onto),
                 Optional.of(onto),
-                ThreeWayMerge.of(repository, onto, edits).orElseThrow().writes(),
+                ThreeWayMerge.of(repository, MergeRule.of(context.change()), onto, edits)
+                        .orElseThrow()
+                        .writes(),
                 CommitText.author(raw),
                 PreviewCommit.OPERATOR,
                 Instant.parse(context.change().getMetadata().getCreationTimestamp()),

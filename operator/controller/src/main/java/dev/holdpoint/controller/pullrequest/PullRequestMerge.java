@@ -175,6 +175,9 @@ public final class PullRequestMerge {
             }
             case Forge.MergeResult.HeadMoved moved -> Reply.MOVED;
             case Forge.MergeResult.NotYet(var why) -> new Reply.NotYet(why);
+            case Forge.MergeResult.Refused refused
+            when refused.equals(Forge.MergeResult.NO_REBASE) && RefNames.isPullRequestBranch(pull.head()) ->
+                new Reply.NoRebase();
             case Forge.MergeResult.Refused(var why) -> new Reply.Denied(why);
         };
     }

@@ -150,7 +150,7 @@ final class PullRequestObserver {
                         change.getSpec().appliesInPart(),
                         context.settings().observes(),
                         isUninvited(change, () -> older.get().isPresent()),
-                        MergeRules.awaitsUpdate(change),
+                        pull.filter(it -> MergeRules.isUpdateDue(context, it)).isPresent(),
                         change.getSpec().stillDraft(),
                         mark()),
                 kind(),

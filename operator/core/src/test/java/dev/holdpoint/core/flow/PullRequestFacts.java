@@ -147,10 +147,13 @@ record PullRequestFacts(Map<String, String> facts) {
                 new MergeSnapshot.Commands("git merge c1", "git merge b1"));
     }
 
-    /** The facts {@code denied}, {@code moved} and {@code later} name the step that gets this reply. */
+    /** The facts {@code denied}, {@code norebase}, {@code moved} and {@code later} name the step that gets this reply. */
     Reply reply(String step) {
         if (step.equals(facts.get("denied"))) {
             return new Reply.Denied("not allowed");
+        }
+        if (step.equals(facts.get("norebase"))) {
+            return new Reply.NoRebase();
         }
         return step.equals(facts.get("moved"))
                 ? Reply.MOVED

@@ -2,7 +2,6 @@ package dev.holdpoint.forge.gitea;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.MergeResults;
-import dev.holdpoint.forge.UnmetRules;
 import dev.holdpoint.forge.http.RestClient;
 import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.forge.Forge.MergeResult;
@@ -52,7 +51,7 @@ record GiteaMerge(RestClient api, String repo, GiteaConflicts conflicts) {
         if (style.isEmpty()) {
             return style(repository, true).isEmpty()
                     ? new MergeResult.Refused("the repository allows no merge style")
-                    : MergeResults.NO_REBASE;
+                    : MergeResult.NO_REBASE;
         }
         RestClient.Response response = api.send(
                 "POST",
@@ -83,7 +82,7 @@ record GiteaMerge(RestClient api, String repo, GiteaConflicts conflicts) {
         return MergeResults.settled(GiteaJson.pullRequest(pull, 0), head).or(() -> switch (conflicts.of(pull)) {
             case NONE -> Optional.empty();
             case CHECKING -> Optional.of(new MergeResult.NotYet(UnmetRule.CHECKING.text()));
-            case CONFLICT -> Optional.of(new MergeResult.Refused(UnmetRules.CONFLICT.text()));
+            case CONFLICT -> Optional.of(new MergeResult.Refused(UnmetRule.CONFLICT.text()));
         });
     }
 }

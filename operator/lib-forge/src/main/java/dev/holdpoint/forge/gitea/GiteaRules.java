@@ -51,7 +51,7 @@ record GiteaRules(RestClient api, String repo, GiteaConflicts conflicts) {
                 switch (conflicts.of(now)) {
                     case NONE -> List.<UnmetRule>of();
                     case CHECKING -> List.of(UnmetRule.CHECKING);
-                    case CONFLICT -> List.of(UnmetRules.CONFLICT);
+                    case CONFLICT -> List.of(UnmetRule.CONFLICT);
                 });
         if (GiteaConflicts.isBehind(now)
                 && (rule.path("block_on_outdated_branch").asBoolean()

@@ -36,7 +36,7 @@ record GitHubMerge(GitHubApi api) {
                 return allowed.isEmpty()
                         ? new MergeResult.Refused(
                                 "the repository's settings and the base branch's rules allow no common merge method")
-                        : MergeResults.NO_REBASE;
+                        : MergeResult.NO_REBASE;
             }
             Map<String, String> request = Map.of(
                     "sha",

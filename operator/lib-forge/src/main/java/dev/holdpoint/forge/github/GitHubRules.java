@@ -41,7 +41,7 @@ record GitHubRules(GitHubApi api) {
             unmet.add(UnmetRules.DRAFT);
         }
         if (!now.path("mergeable").asBoolean()) {
-            unmet.add(now.path("mergeable").isBoolean() ? UnmetRules.CONFLICT : UnmetRule.CHECKING);
+            unmet.add(now.path("mergeable").isBoolean() ? UnmetRule.CONFLICT : UnmetRule.CHECKING);
         }
         if (now.path("mergeable_state").asText().equals("behind")
                 || (base.has("required_status_checks", "strict_required_status_checks_policy") && isBehind(pull))) {

@@ -55,7 +55,7 @@ record GitLabRules(GitLabProject project) {
             unmet.add(UnmetRules.DRAFT);
         }
         if (request.path("has_conflicts").asBoolean()) {
-            unmet.add(UnmetRules.CONFLICT);
+            unmet.add(UnmetRule.CONFLICT);
         }
         if (settings.path("only_allow_merge_if_all_discussions_are_resolved").asBoolean()
                 && !request.path("blocking_discussions_resolved").asBoolean(true)) {
@@ -119,7 +119,7 @@ record GitLabRules(GitLabProject project) {
             return UnmetRule.CHECKING;
         }
         return switch (status) {
-            case "conflict" -> UnmetRules.CONFLICT;
+            case "conflict" -> UnmetRule.CONFLICT;
             case "need_rebase" -> UnmetRule.OUTDATED;
             case "discussions_not_resolved" -> UnmetRules.THREADS;
             case "draft_status" -> UnmetRules.DRAFT;

@@ -240,6 +240,9 @@ public interface Forge {
         public static final UnmetRule OUTDATED =
                 new UnmetRule(Kind.OUTDATED, "the branch must be up to date with the base branch");
 
+        public static final UnmetRule CONFLICT =
+                new UnmetRule(Kind.MERGE_REFUSED, "the pull request conflicts with the base branch");
+
         public static final UnmetRule CHECKING =
                 new UnmetRule(Kind.UNKNOWN, "the forge is still checking whether the pull request can be merged");
         public static final UnmetRule OTHER_HEAD = new UnmetRule(Kind.UNKNOWN, "the pull request has a newer commit");
@@ -272,6 +275,9 @@ public interface Forge {
 
     /** The outcome of {@link #merge}. */
     sealed interface MergeResult {
+        MergeResult NO_REBASE = new Refused(
+                "the repository allows only a rebase, which would conflict or give other files than the applied ones; squash the branch");
+
         /** Merged, now or earlier, and possibly by someone else. */
         record Merged(String commit) implements MergeResult {}
 

@@ -117,17 +117,20 @@ public final class ChangeBuilder {
         return switch (ChangeOrigin.of(change)) {
             case ChangeOrigin.Files(var files) -> merged(change, files, target);
             case ChangeOrigin.Branch(var git) ->
-                pushed(new PushedEdits(repository, refs, target, Requested.BRANCH).read(git), target);
-            case ChangeOrigin.PullRequest(var pull) -> ofPullRequest(change.getSpec(), target, refs);
+                pushed(
+                        new PushedEdits(repository, refs, target, Requested.BRANCH, MergeRule.of(change)).read(git),
+                        target);
+            case ChangeOrigin.PullRequest(var pull) -> ofPullRequest(change, target, refs);
             case ChangeOrigin.Unapplied() -> none;
             case ChangeOrigin.Base() -> none;
         };
     }
 
     /** The retry of a change that only replaces resources edits no file. Nor does the follow-up for a stack whose edits were merged with another stack. */
-    private Edits ofPullRequest(ChangeSpec spec, BaseBranch target, Refs refs) {
+    private Edits ofPullRequest(InfrastructureChange change, BaseBranch target, Refs refs) {
+        ChangeSpec spec = change.getSpec();
         PushedEdits.Reading reading = new PushedEdits(
-                        repository, refs, target, new ChangeOrigin.PullRequest(spec.source.pullRequest).requested())
+                        repository, refs, target, ChangeOrigin.of(change).requested(), MergeRule.of(change))
                 .read(spec.source.pullRequest, spec.requester);
         return reading.merge().filter(merge -> merge.edits().isEmpty()).isPresent()
                         && (spec.replace != null || spec.source.pullRequest.stacks != null)
@@ -194,7 +197,11 @@ public final class ChangeBuilder {
             return made;
         }
         ThreeWayMerge merge = ThreeWayMerge.from(
-                        repository, fork, target.base(), repository.write(draft(change, then, made)))
+                        repository,
+                        MergeRule.of(change),
+                        fork,
+                        target.base(),
+                        repository.write(draft(change, then, made)))
                 .orElseThrow();
         List<EditFinding> findings =
                 new ArrayList<>(new MergeConflicts(merge, fork, target).findings(Requested.PROPOSAL));

@@ -24,6 +24,9 @@ public final class ChangeMessage {
     /** The trailer with the pull request's branch that a commit was made for. */
     public static final String BRANCH = "Holdpoint-Branch";
 
+    /** The trailer of an update of a pull request's branch that keeps the blocks that both sides added. */
+    public static final String ADDED_BLOCKS = "Holdpoint-Added-Blocks";
+
     private static final int TITLE = 72;
     private static final int WORDS = 8192;
 

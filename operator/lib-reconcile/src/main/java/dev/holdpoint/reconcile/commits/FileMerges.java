@@ -2,12 +2,14 @@ package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.LazyFact;
+import dev.holdpoint.core.scan.AddedBlocks;
 import dev.holdpoint.ports.git.Repository;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Merges the files that both sides of a {@link ThreeWayMerge} edited. One side may also have renamed the file, or changed its mode. */
 final class FileMerges {
@@ -15,6 +17,7 @@ final class FileMerges {
     private static final int MAX_MERGED = 16 << 20;
 
     private final Repository repository;
+    private final MergeRule rule;
     private final String fork;
     private final Side base;
     private final Side source;
@@ -47,12 +50,14 @@ final class FileMerges {
 
     FileMerges(
             Repository repository,
+            MergeRule rule,
             String fork,
             String base,
             SortedMap<String, Integer> onBase,
             String source,
             SortedMap<String, Integer> onSource) {
         this.repository = repository;
+        this.rule = rule;
         this.fork = fork;
         this.base = Side.of(repository, fork, base, onBase);
         this.source = Side.of(repository, fork, source, onSource);
@@ -78,14 +83,29 @@ final class FileMerges {
         int mode =
                 ourMode == theirMode || Objects.equals(base.modesBefore.get().get(path), ourMode) ? theirMode : ourMode;
         Optional<byte[]> content = repository
-                .file(fork, path)
-                .flatMap(ancestor -> repository
-                        .file(base.commit, ours)
-                        .flatMap(onBase -> repository
-                                .file(source.commit, theirs)
-                                .flatMap(onSource -> repository.mergeText(ancestor, onBase, onSource))));
+                .file(base.commit, ours)
+                .flatMap(onBase -> repository
+                        .file(source.commit, theirs)
+                        .flatMap(onSource -> repository
+                                .file(fork, path)
+                                .flatMap(ancestor -> repository.mergeText(ancestor, onBase, onSource))
+                                .or(() -> Stream.of(path, ours, theirs).allMatch(AddedBlocks::appliesTo)
+                                        ? addedBlocks(path, onBase, onSource)
+                                        : Optional.empty())));
         bytes += content.map(it -> it.length).orElse(Tree.MAX_FILE);
         return content.map(it -> new Merged(ours.equals(path) ? theirs : ours, mode, it));
+    }
+
+    /** A file that both sides created counts as empty at the fork. */
+    private Optional<byte[]> addedBlocks(String path, byte[] onBase, byte[] onSource) {
+        if (rule == MergeRule.GIT) {
+            return Optional.empty();
+        }
+        return (Objects.equals(base.modesBefore.get().get(path), 0)
+                        ? Optional.of(new byte[0])
+                        : repository.file(fork, path))
+                .flatMap(ancestor -> AddedBlocks.merge(ancestor, onBase, onSource, repository::mergeText))
+                .filter(merged -> merged.length <= Tree.MAX_FILE);
     }
 
     /** Whether the base has this very file already. */

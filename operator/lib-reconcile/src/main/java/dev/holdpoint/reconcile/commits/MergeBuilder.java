@@ -59,7 +59,8 @@ public final class MergeBuilder {
             return new Merge.BaseRewritten(base);
         }
         SortedMap<String, Integer> touched = repository.touched(base, changeCommit);
-        ThreeWayMerge merge = ThreeWayMerge.of(repository, base, baseHead, changeCommit, touched, path -> true);
+        ThreeWayMerge merge =
+                ThreeWayMerge.of(repository, MergeRule.of(change), base, baseHead, changeCommit, touched, path -> true);
         if (!merge.conflicts().isEmpty()) {
             return new Merge.Conflict(merge.conflicts());
         }

@@ -45,7 +45,7 @@ record MergeConflicts(ThreeWayMerge merge, String fork, BaseBranch target) {
                         .filter(commit -> ThreeWayMerge.meets(
                                 repository.touched(parents(commit).getFirst(), commit), path))
                         .filter(commit -> !ThreeWayMerge.of(
-                                        repository, fork, commit, merge.source(), touched, path::equals)
+                                        repository, merge.rule(), fork, commit, merge.source(), touched, path::equals)
                                 .conflicts()
                                 .isEmpty())
                         .findFirst();

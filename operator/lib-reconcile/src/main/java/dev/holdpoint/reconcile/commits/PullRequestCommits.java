@@ -53,10 +53,34 @@ public record PullRequestCommits(Repository repository, String base) {
             case 1 -> differsOnlyInPreview(parents.getFirst(), commit);
             case 2 ->
                 repository.contains(base, parents.getLast())
-                        && ThreeWayMerge.giveTheSame(repository, parents.getLast(), parents.getFirst(), commit);
+                        && ThreeWayMerge.giveTheSame(
+                                repository,
+                                rule(commit, ChangeMessage.ADDED_BLOCKS),
+                                parents.getLast(),
+                                parents.getFirst(),
+                                commit);
             default -> false;
         };
         return unchanged && !repository.contains(base, parents.getFirst());
+    }
+
+    /**
+     * Holdpoint's commits are told by a trailer. An author's own resolution of a conflict must stay a new source, because Git's rule refuses
+     * the commit below it. A forged trailer gains no content, since the parents decide the merge.
+     */
+    private MergeRule rule(String commit, String trailer) {
+        return CommitText.trailers(repository.commit(commit), trailer).isEmpty() ? MergeRule.GIT : MergeRule.PROPOSAL;
+    }
+
+    /** Whether the head conflicts with the base for Git, and only because both add blocks at the same place. */
+    public boolean conflictsOnlyInGit(String head) {
+        return !repository.contains(head, base) && !isClean(MergeRule.GIT, head) && isClean(MergeRule.PROPOSAL, head);
+    }
+
+    private boolean isClean(MergeRule rule, String head) {
+        return ThreeWayMerge.of(repository, rule, base, head)
+                .filter(merge -> merge.conflicts().isEmpty())
+                .isPresent();
     }
 
     private boolean differsOnlyInPreview(String from, String to) {
@@ -76,7 +100,7 @@ public record PullRequestCommits(Repository repository, String base) {
 
     /** The edited files that the base lacks. Empty if the histories are unrelated or the edits too many to list. */
     public Optional<SortedSet<String>> pending(String source) {
-        return ThreeWayMerge.of(repository, base, source)
+        return ThreeWayMerge.of(repository, rule(source, ChangeMessage.UID), base, source)
                 .map(merge -> merge.edits().keySet().stream()
                         .filter(path -> !isPreviewFile(path))
                         .collect(Collectors.toCollection(TreeSet::new)));
@@ -112,7 +136,8 @@ public record PullRequestCommits(Repository repository, String base) {
                 return false;
             }
             if (parents.size() == 1) {
-                Optional<ThreeWayMerge> step = ThreeWayMerge.from(repository, parents.getFirst(), onto, commit)
+                Optional<ThreeWayMerge> step = ThreeWayMerge.from(
+                                repository, MergeRule.GIT, parents.getFirst(), onto, commit)
                         .filter(merge -> merge.conflicts().isEmpty());
                 if (step.isEmpty()) {
                     return false;
@@ -128,7 +153,7 @@ public record PullRequestCommits(Repository repository, String base) {
                         Optional.empty()));
             }
         }
-        return ThreeWayMerge.giveTheSame(repository, base, onto, head);
+        return ThreeWayMerge.giveTheSame(repository, MergeRule.GIT, base, onto, head);
     }
 
     /** The source and its first parents that the base lacks, newest first, up to a limit. */

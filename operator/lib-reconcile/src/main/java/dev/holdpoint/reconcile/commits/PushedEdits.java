@@ -29,8 +29,10 @@ final class PushedEdits {
     private final Refs refs;
     private final BaseBranch target;
     private final Requested requested;
+    private final MergeRule rule;
 
-    PushedEdits(Repository repository, Refs refs, BaseBranch target, Requested requested) {
+    PushedEdits(Repository repository, Refs refs, BaseBranch target, Requested requested, MergeRule rule) {
+        this.rule = rule;
         this.requested = requested;
         this.repository = repository;
         this.refs = refs;
@@ -129,7 +131,7 @@ final class PushedEdits {
                     "Start the branch from " + target.branch() + ".");
         }
         if (forks.size() > 1
-                && ThreeWayMerge.of(repository, target.base(), source).isEmpty()) {
+                && ThreeWayMerge.of(repository, rule, target.base(), source).isEmpty()) {
             return Reading.refused(
                     "edit-conflict",
                     "source.git",
@@ -149,7 +151,7 @@ final class PushedEdits {
                     "more than " + MAX_EDITS + " files.",
                     "Split it into changes that people can review.");
         }
-        ThreeWayMerge merge = ThreeWayMerge.of(repository, fork, target.base(), source, touched, included);
+        ThreeWayMerge merge = ThreeWayMerge.of(repository, rule, fork, target.base(), source, touched, included);
         List<EditFinding> findings = new MergeConflicts(merge, fork, target).findings(requested);
         return new Reading(
                 Optional.of(merge),

@@ -24,6 +24,7 @@ import java.util.function.Predicate;
  */
 public record ThreeWayMerge(
         Repository repository,
+        MergeRule rule,
         String source,
         SortedMap<String, Integer> edits,
         Map<String, byte[]> merged,
@@ -31,28 +32,34 @@ public record ThreeWayMerge(
 
     private static final int MAX_MERGE_BASES = 4;
 
+    /** The merge that Git and the forge would make. */
+    public static Optional<ThreeWayMerge> of(Repository repository, String base, String source) {
+        return of(repository, MergeRule.GIT, base, source);
+    }
+
     /**
      * Empty if the histories are unrelated, or the edits too many to list. Git would first merge several merge bases with each other,
      * so the result is also empty unless they all give the same files.
      */
-    public static Optional<ThreeWayMerge> of(Repository repository, String base, String source) {
+    public static Optional<ThreeWayMerge> of(Repository repository, MergeRule rule, String base, String source) {
         List<String> forks = repository.mergeBases(source, base);
         if (forks.isEmpty() || forks.size() > MAX_MERGE_BASES) {
             return Optional.empty();
         }
-        return from(repository, forks.getFirst(), base, source)
+        return from(repository, rule, forks.getFirst(), base, source)
                 .filter(first -> forks.stream()
                         .skip(1)
-                        .allMatch(fork -> from(repository, fork, base, source)
+                        .allMatch(fork -> from(repository, rule, fork, base, source)
                                 .filter(first::isSameAs)
                                 .isPresent()));
     }
 
     /** The edits between {@code fork} and {@code source} on the base; empty if they are too many to list. */
-    static Optional<ThreeWayMerge> from(Repository repository, String fork, String base, String source) {
+    static Optional<ThreeWayMerge> from(
+            Repository repository, MergeRule rule, String fork, String base, String source) {
         return Optional.of(repository.touched(fork, source))
                 .filter(touched -> touched.size() <= Repository.MAX_TOUCHED)
-                .map(touched -> of(repository, fork, base, source, touched, path -> true));
+                .map(touched -> of(repository, rule, fork, base, source, touched, path -> true));
     }
 
     /**
@@ -61,6 +68,7 @@ public record ThreeWayMerge(
      */
     static ThreeWayMerge of(
             Repository repository,
+            MergeRule rule,
             String fork,
             String base,
             String source,
@@ -69,8 +77,9 @@ public record ThreeWayMerge(
         SortedMap<String, Integer> theirs = repository.touched(fork, base);
         SortedMap<String, Integer> apart = repository.touched(base, source);
         boolean unseen = Math.max(theirs.size(), apart.size()) > Repository.MAX_TOUCHED;
-        FileMerges files = new FileMerges(repository, fork, base, theirs, source, touched);
-        ThreeWayMerge result = new ThreeWayMerge(repository, source, new TreeMap<>(), new HashMap<>(), new TreeSet<>());
+        FileMerges files = new FileMerges(repository, rule, fork, base, theirs, source, touched);
+        ThreeWayMerge result =
+                new ThreeWayMerge(repository, rule, source, new TreeMap<>(), new HashMap<>(), new TreeSet<>());
         touched.forEach((path, mode) -> {
             if (!unseen && !apart.containsKey(path)) {
                 return;
@@ -128,15 +137,15 @@ public record ThreeWayMerge(
 
     /** Whether a commit has all the edits between two others. */
     public static boolean isContained(Repository repository, String from, String to, String commit) {
-        return from(repository, from, commit, to)
+        return from(repository, MergeRule.PROPOSAL, from, commit, to)
                 .filter(merge -> merge.edits.isEmpty())
                 .isPresent();
     }
 
     /** Whether two commits merge into this base without a conflict, and give the same files. */
-    public static boolean giveTheSame(Repository repository, String base, String one, String other) {
-        return of(repository, base, one)
-                .flatMap(first -> of(repository, base, other).filter(first::isSameAs))
+    public static boolean giveTheSame(Repository repository, MergeRule rule, String base, String one, String other) {
+        return of(repository, rule, base, one)
+                .flatMap(first -> of(repository, rule, base, other).filter(first::isSameAs))
                 .isPresent();
     }
 

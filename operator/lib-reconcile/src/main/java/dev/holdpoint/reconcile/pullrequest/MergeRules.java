@@ -2,13 +2,18 @@ package dev.holdpoint.reconcile.pullrequest;
 
 import dev.holdpoint.api.BranchRequirement;
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MergeMode;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.ports.git.UntrustedRef;
+import dev.holdpoint.reconcile.commits.MergeRule;
+import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +36,10 @@ public final class MergeRules {
         if (!fetchHead(context, forge, pull)) {
             unmet.add(UnmetRule.OTHER_HEAD);
             return List.copyOf(unmet);
+        }
+        if (needsResolving(context, context.baseHead(), pull)) {
+            unmet.removeAll(List.of(UnmetRule.CONFLICT, UnmetRule.CHECKING));
+            unmet.add(UnmetRule.OUTDATED);
         }
         List<String> sameEdits = context.pullRequestCommits().downToSource(pull.headCommit());
         unmet.addAll(orUnknown(() -> forge.omittedChecks(pull, sameEdits.subList(1, sameEdits.size()))));
@@ -59,7 +68,29 @@ public final class MergeRules {
     public static boolean isOutdated(ChangeContext context, Forge forge, Forge.PullRequest pull) {
         return !containsBase(context, forge, pull)
                 && (declares(context, BranchRequirement.UpToDate)
+                        || needsResolving(context, context.baseHead(), pull)
                         || forge.unmetRules(pull).contains(UnmetRule.OUTDATED));
+    }
+
+    /** Whether the forge sees a conflict with this base commit that Holdpoint resolves by updating its own branch. */
+    private static boolean needsResolving(ChangeContext context, String base, Forge.PullRequest pull) {
+        Repository repository = context.repository();
+        return MergeRule.ofBranch(pull.head()) == MergeRule.PROPOSAL
+                && repository.contains(pull.headCommit(), pull.headCommit())
+                && new PullRequestCommits(repository, base).conflictsOnlyInGit(pull.headCommit());
+    }
+
+    /**
+     * Whether the base branch is to be merged into the pull request now. A conflict of added blocks is resolved with each new plan, because
+     * it confuses reviewers, and GitHub starts no check until then.
+     */
+    public static boolean isUpdateDue(ChangeContext context, Forge.PullRequest pull) {
+        ChangeStatus status = context.change().getStatus();
+        return awaitsUpdate(context.change())
+                || (status.phase == Phase.AwaitingApproval
+                        && status.branch != null
+                        && context.repository().contains(context.baseHead(), status.branch.base)
+                        && needsResolving(context, status.branch.base, pull));
     }
 
     /** Whether the attestor holds this approved change until the base branch is merged into its pull request. */

@@ -8,6 +8,7 @@ import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.commits.MergeRule;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -73,7 +74,8 @@ public final class PlanHeads {
                         || (isMaintained(change)
                                 && isHere(edits)
                                 && context.isSignedByOperator(source)
-                                && ThreeWayMerge.giveTheSame(repository, commits.base(), source, edits)))
+                                && ThreeWayMerge.giveTheSame(
+                                        repository, MergeRule.of(change), commits.base(), source, edits)))
                 .isPresent();
     }
 

@@ -144,6 +144,7 @@ public final class MergeFlow {
                             case Reply.Done done -> DONE;
                             case Reply.Moved moved -> waiting("its head has moved");
                             case Reply.NotYet(var why) -> waiting(why);
+                            case Reply.NoRebase any -> extra.isEmpty() ? alone() : pushExtra();
                             case Reply.Denied(var why) -> settled ? refused(why) : waiting(why);
                         }));
     }

@@ -31,7 +31,7 @@ public record PullRequestSnapshot(
      * @param partial whether its plan has targets or only refreshes, so that its edits are not merged
      * @param observed whether its stack only observes
      * @param uninvited whether it was refused because its requester may not ask at all
-     * @param awaitsUpdate whether its apply waits for the branch to be up to date
+     * @param awaitsUpdate whether the base branch is to be merged into its branch now
      */
     public record Change(
             FlowPhase phase,

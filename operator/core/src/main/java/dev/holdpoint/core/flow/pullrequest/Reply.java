@@ -14,6 +14,9 @@ public sealed interface Reply {
     /** The forge is still checking. */
     record NotYet(String why) implements Reply {}
 
+    /** The repository allows only a rebase, which cannot merge this branch of Holdpoint's own. */
+    record NoRebase() implements Reply {}
+
     /** A rule or a missing right prevents the step. */
     record Denied(String why) implements Reply {}
 }

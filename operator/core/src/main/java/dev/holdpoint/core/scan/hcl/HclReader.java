@@ -4,6 +4,7 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -14,6 +15,15 @@ public final class HclReader {
     private final ExprReader expressions;
 
     private final BiConsumer<Attribute, String> sources;
+
+    private final List<Extent> outline = new ArrayList<>();
+
+    /**
+     * A top-level block.
+     *
+     * @param lastLine from 1; a comment that starts after the closing brace is included
+     */
+    public record Extent(Block block, int lastLine) {}
 
     private HclReader(Cursor cursor, BiConsumer<Attribute, String> sources) {
         this.cursor = cursor;
@@ -36,6 +46,16 @@ public final class HclReader {
             return new HclReading.Read(new HclReader(mode.apply(Cursor.over(lines(text))), sources).body(true));
         } catch (Unreadable e) {
             return new HclReading.Bad(e.at(), e.getMessage());
+        }
+    }
+
+    /** The top-level blocks of a file; empty if it cannot be read, or has a top-level argument. */
+    public static Optional<List<Extent>> outline(String text) {
+        try {
+            HclReader reader = new HclReader(Cursor.over(lines(text)), (attribute, source) -> {});
+            return reader.body(true).attributes().isEmpty() ? Optional.of(reader.outline) : Optional.empty();
+        } catch (Unreadable e) {
+            return Optional.empty();
         }
     }
 
@@ -109,6 +129,10 @@ public final class HclReader {
             } else {
                 blocks.add(block(name, line));
                 types.add(name);
+                if (file) {
+                    cursor.skip();
+                    outline.add(new Extent(blocks.getLast(), cursor.line()));
+                }
             }
             cursor.skip();
             if (!cursor.atEnd() && cursor.at(0) != '\n') {
