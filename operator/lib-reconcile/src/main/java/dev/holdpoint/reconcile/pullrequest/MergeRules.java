@@ -4,6 +4,7 @@ import dev.holdpoint.api.BranchRequirement;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.ForgeAuditStatus;
+import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.api.Phase;
@@ -39,7 +40,9 @@ public final class MergeRules {
         }
         if (needsResolving(context, context.baseHead(), pull)) {
             unmet.removeAll(List.of(UnmetRule.CONFLICT, UnmetRule.CHECKING));
-            unmet.add(UnmetRule.OUTDATED);
+            if (!updateVoidsReviews(context)) {
+                unmet.add(UnmetRule.OUTDATED);
+            }
         }
         List<String> sameEdits = context.pullRequestCommits().downToSource(pull.headCommit());
         unmet.addAll(orUnknown(() -> forge.omittedChecks(pull, sameEdits.subList(1, sameEdits.size()))));
@@ -89,8 +92,21 @@ public final class MergeRules {
         return awaitsUpdate(context.change())
                 || (status.phase == Phase.AwaitingApproval
                         && status.branch != null
+                        && (!updateVoidsReviews(context) || hasNoApproval(status))
                         && context.repository().contains(context.baseHead(), status.branch.base)
                         && needsResolving(context, status.branch.base, pull));
+    }
+
+    /**
+     * Gitea marks reviews as stale when the lines around an edit change, and hides from a writer whether they still count. By default they
+     * do, so a reviewed branch is resolved after its apply, when the forge itself can be asked to merge.
+     */
+    private static boolean updateVoidsReviews(ChangeContext context) {
+        return context.settings().repository().getSpec().forge.type == ForgeType.Gitea;
+    }
+
+    private static boolean hasNoApproval(ChangeStatus status) {
+        return status.round.equals(status.countedRound) && status.line == null && status.votes == null;
     }
 
     /** Whether the attestor holds this approved change until the base branch is merged into its pull request. */
