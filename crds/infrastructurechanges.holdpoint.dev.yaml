@@ -316,6 +316,22 @@ spec:
                             maxLength: 20
                             pattern: "^[a-z2-7]{20}$"
                             type: string
+                          discard:
+                            description: "For a take-in, keeps the cluster's state and gives up the outside state."
+                            type: boolean
+                          object:
+                            description: "Makes the restore a take-in of a state that was written outside Holdpoint. SHA-256 of the backend's state object, or `absent` if there is none."
+                            maxLength: 64
+                            pattern: "^([0-9a-f]{64}|absent)$"
+                            type: string
+                          outsideSerial:
+                            description: "For a take-in, the serial of the outside state. The new serial is above it."
+                            minimum: 0.0
+                            type: integer
+                          pullRequest:
+                            description: "For a take-in, the number of the pull request with the edits that were applied outside. Only that pull request may apply until it merges or an approver resumes the stack."
+                            minimum: 1.0
+                            type: integer
                           serial:
                             description: Serial of the former version to restore.
                             minimum: 0.0

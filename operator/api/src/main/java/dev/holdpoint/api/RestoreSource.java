@@ -6,9 +6,11 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 
-/** The stored state that a change asks to restore: exactly one of a former version and a candidate. */
+/** The state that a change asks to restore: exactly one of a former version, a candidate and an outside state. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class RestoreSource {
+    /** The value of {@link #object} for a backend that has no state object. */
+    public static final String ABSENT = "absent";
 
     @Min(0)
     @JsonPropertyDescription("Serial of the former version to restore.")
@@ -19,8 +21,39 @@ public final class RestoreSource {
     @JsonPropertyDescription("ID of the candidate to adopt: a state that an apply could not store.")
     public String candidate;
 
+    @Pattern("^([0-9a-f]{64}|absent)$")
+    @Size(max = 64)
+    @JsonPropertyDescription("Makes the restore a take-in of a state that was written outside Holdpoint. SHA-256 of the"
+            + " backend's state object, or `absent` if there is none.")
+    public String object;
+
+    @Min(0)
+    @JsonPropertyDescription("For a take-in, the serial of the outside state. The new serial is above it.")
+    public Long outsideSerial;
+
+    @JsonPropertyDescription("For a take-in, keeps the cluster's state and gives up the outside state.")
+    public Boolean discard;
+
+    @Min(1)
+    @JsonPropertyDescription("For a take-in, the number of the pull request with the edits that were applied outside."
+            + " Only that pull request may apply until it merges or an approver resumes the stack.")
+    public Long pullRequest;
+
+    /** Whether this is a take-in, also one that discards. */
+    public boolean takesIn() {
+        return object != null;
+    }
+
+    /** Whether this is a take-in that keeps the cluster's state. */
+    public boolean discards() {
+        return takesIn() && Boolean.TRUE.equals(discard);
+    }
+
     /** Such as "serial 7" or "candidate ID". */
     public String label() {
+        if (takesIn()) {
+            return discards() ? "the cluster's state" : "the outside state";
+        }
         return candidate == null ? "serial " + serial : "candidate " + candidate;
     }
 }

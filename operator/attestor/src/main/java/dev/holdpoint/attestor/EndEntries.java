@@ -9,8 +9,10 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeSummary;
+import dev.holdpoint.core.ledger.OutsideState;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.OnBase;
@@ -42,7 +44,14 @@ final class EndEntries {
                 StateRestores.of(context.change())
                         .filter(restore -> end == ChangeEnded.End.APPLIED)
                         .map(RestoreSource::label),
-                Optional.of(summary(context, status)));
+                Optional.of(summary(context, status)),
+                outside(context).filter(any -> end == ChangeEnded.End.APPLIED));
+    }
+
+    private static Optional<OutsideState> outside(ChangeContext context) {
+        return ChangeOperation.of(context.change()) instanceof ChangeOperation.Import(var state)
+                ? Optional.of(OutsideState.imported(Sha256.parse(state.digest)))
+                : Optional.empty();
     }
 
     private static ChangeSummary summary(ChangeContext context, ChangeStatus status) {

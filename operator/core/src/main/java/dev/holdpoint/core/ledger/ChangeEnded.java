@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param message for people; cut to one line
  * @param restoredFrom for a state restore, which applies no commit: "serial 7" or "candidate ID"
  * @param summary empty in an entry of an earlier release
+ * @param outside for an import or a take-in that stored its state; empty in an entry of an earlier release
  */
 public record ChangeEnded(
         End end,
@@ -25,7 +26,8 @@ public record ChangeEnded(
         Optional<String> mergeCommit,
         String message,
         Optional<String> restoredFrom,
-        Optional<ChangeSummary> summary)
+        Optional<ChangeSummary> summary,
+        Optional<OutsideState> outside)
         implements Fact {
     private static final int MAX_MESSAGE = 2000;
 
@@ -84,6 +86,19 @@ public record ChangeEnded(
                 .strip();
     }
 
+    /** The end of a change that names no outside state. */
+    public ChangeEnded(
+            End end,
+            Subject subject,
+            Optional<Order> order,
+            Optional<StateMove> state,
+            Optional<String> mergeCommit,
+            String message,
+            Optional<String> restoredFrom,
+            Optional<ChangeSummary> summary) {
+        this(end, subject, order, state, mergeCommit, message, restoredFrom, summary, Optional.empty());
+    }
+
     /** The end of a change that restores no state, without a summary. */
     public ChangeEnded(
             End end,
@@ -111,7 +126,8 @@ public record ChangeEnded(
                 in.optional("Merge-Commit"),
                 in.text("Message"),
                 in.optional("State-Restored-From"),
-                ChangeSummary.read(in));
+                ChangeSummary.read(in),
+                OutsideState.read(in));
     }
 
     @Override
@@ -139,6 +155,7 @@ public record ChangeEnded(
         mergeCommit.ifPresent(it -> fields.put("Merge-Commit", it));
         restoredFrom.ifPresent(it -> fields.put("State-Restored-From", it));
         summary.ifPresent(it -> it.addFields(fields));
+        outside.ifPresent(it -> it.addFields(fields));
         fields.put("Message", message);
         return fields;
     }

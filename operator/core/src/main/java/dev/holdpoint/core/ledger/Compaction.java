@@ -109,6 +109,7 @@ final class Compaction {
                     || heads.contains(digest)
                     || proven.fact() instanceof SettingsRecorded
                     || proven.fact() instanceof LedgerGap
+                    || TakeIns.named(proven).isPresent()
                     || pauses.contains(proven.fact())) {
                 kept.set(i);
                 changeOf(proven).ifPresent(changes::add);

@@ -43,7 +43,7 @@ class CheckpointTest {
                     new SettingsDocument.Id("InfrastructureStack", Book.STACK, 1), Book.bytes("{}"), List.of())));
     private long orders;
 
-    private static PlanApproved order(String uid, long order, Tier tier, Optional<AutoApproval> cover) {
+    static PlanApproved order(String uid, long order, Tier tier, Optional<AutoApproval> cover) {
         ApprovalStatement usual = Book.template(1);
         ApprovalStatement.Subject subject = usual.subject();
         ApprovalStatement template = new ApprovalStatement(
