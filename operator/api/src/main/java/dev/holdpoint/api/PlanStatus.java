@@ -48,7 +48,8 @@ public final class PlanStatus {
 
     @Pattern("^[0-9a-f]{64}$")
     @Size(max = 64)
-    @JsonPropertyDescription("SHA-256 of the effects as the review shows them.")
+    @JsonPropertyDescription(
+            "SHA-256 of the effects as the review shows them, without the number of unchanged resources.")
     public String effects;
 
     @Min(1)

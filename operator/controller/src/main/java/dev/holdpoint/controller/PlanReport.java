@@ -52,12 +52,10 @@ final class PlanReport {
         plan.inputs = template.pins().inputs().hex();
         plan.settings = template.pins().settings().hex();
         plan.head = seen.previewCommit().orElseThrow();
-        plan.effects = ShownPlan.of(
-                        preview.derived().planJson(), preview.derived().review())
-                .digest();
-        if (status.plan != null) {
-            plan.effectsSince = plan.effects.equals(status.plan.effects) ? status.plan.effectsSince : plan.round;
-        }
+        effects(
+                plan,
+                status.plan,
+                ShownPlan.of(preview.derived().planJson(), preview.derived().review()));
         plan.lineage = sources.plan().getSpec().lineage;
         plan.serial = sources.plan().getSpec().serial;
         // Agents read the status, and the digest of a small state can confirm a guessed password.
@@ -90,6 +88,19 @@ final class PlanReport {
         status.summary = summary(sources.change(), template.actions());
         status.approvals = "0/" + plan.required;
         status.findings = findings(preview.derived().verdict().findings());
+    }
+
+    /**
+     * A round's plan is immutable, so it keeps the digest that an earlier release reported.
+     *
+     * @param before the plan that was reported last; null if there is none
+     */
+    static void effects(PlanStatus plan, PlanStatus before, ShownPlan shown) {
+        boolean same = before != null && shown.matches(before.effects);
+        plan.effects = same && before.round.equals(plan.round) ? before.effects : shown.effects();
+        if (before != null) {
+            plan.effectsSince = same ? before.effectsSince : plan.round;
+        }
     }
 
     /** A refusal calls no reviewer either, so the status must not show what it read. A draft's review withholds that itself. */

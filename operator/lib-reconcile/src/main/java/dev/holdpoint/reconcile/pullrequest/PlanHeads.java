@@ -104,9 +104,10 @@ public final class PlanHeads {
                 || (hasEdits(commit)
                         && commits.previewFiles(commit).isEmpty()
                         && ShownPlan.of(repository, change)
-                                .filter(shown -> shown.digest().equals(plan.effects))
-                                .isPresent()
-                        && (hasPlanCommit(commit, plan) || (commented && hasShownNothingElse(plan))));
+                                .filter(shown -> shown.matches(plan.effects))
+                                .filter(shown ->
+                                        hasPlanCommit(commit, plan) || (commented && hasShownNothingElse(plan, shown)))
+                                .isPresent());
     }
 
     /** Whether the operator must push a plan commit on top of this head. */
@@ -124,7 +125,7 @@ public final class PlanHeads {
     }
 
     /** An earlier change that was deleted may have shown anything. */
-    private boolean hasShownNothingElse(PlanStatus plan) {
+    private boolean hasShownNothingElse(PlanStatus plan, ShownPlan current) {
         PullRequestSource source = change.getSpec().source.pullRequest;
         if (isMaintained(change)
                 || source.advice != null
@@ -144,8 +145,7 @@ public final class PlanHeads {
                 && !hasDeletedChange(source, all)
                 && IntStream.range(1, source.sequence)
                         .mapToObj(bySequence::get)
-                        .allMatch(
-                                earlier -> earlier != null && showedNothingElse(earlier, source.commit, plan.effects));
+                        .allMatch(earlier -> earlier != null && showedNothingElse(earlier, source.commit, current));
     }
 
     private boolean hasDeletedChange(PullRequestSource source, List<InfrastructureChange> present) {
@@ -159,7 +159,7 @@ public final class PlanHeads {
     }
 
     /** A page with the plans of other stacks alone must not approve this stack's. */
-    private boolean showedNothingElse(List<InfrastructureChange> group, String commit, String effects) {
+    private boolean showedNothingElse(List<InfrastructureChange> group, String commit, ShownPlan current) {
         List<InfrastructureChange> shown = group.stream()
                 .filter(other -> other.getSpec().source.pullRequest.commit.equals(commit)
                         && other.getStatus() != null
@@ -168,7 +168,7 @@ public final class PlanHeads {
         return shown.isEmpty()
                 || shown.stream()
                         .anyMatch(other -> ChangeGroup.stack(other).equals(context.stack())
-                                && effects.equals(other.getStatus().plan.effects)
+                                && current.matches(other.getStatus().plan.effects)
                                 && other.getStatus().plan.effectsSince == null);
     }
 }

@@ -8,6 +8,7 @@ import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.review.text.Review;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The effects of a plan as reviewers see them: redacted, and without the round, the state's serial or any digest.
@@ -16,6 +17,8 @@ import java.util.Optional;
  * @param diff the diff blocks of its review
  */
 public record ShownPlan(String json, String diff) {
+    /** Matches only the key, because a quote inside a JSON string is escaped. */
+    private static final Pattern UNCHANGED = Pattern.compile("\"noop\"\\s*:\\s*\\d+");
 
     public static ShownPlan of(byte[] planJson, byte[] review) {
         return new ShownPlan(
@@ -40,7 +43,17 @@ public record ShownPlan(String json, String diff) {
                 .flatMap(json -> repository.file(preview, folder + "REVIEW.md").map(review -> of(json, review)));
     }
 
-    /** The value of {@code status.plan.effects}. */
+    /** The value of {@code status.plan.effects}. It omits the number of unchanged resources, which any other apply can change. */
+    public String effects() {
+        return new ShownPlan(UNCHANGED.matcher(json).replaceFirst(""), diff).digest();
+    }
+
+    /** Whether a {@code status.plan.effects} names these effects, also if an earlier release wrote it. */
+    public boolean matches(String recorded) {
+        return effects().equals(recorded) || digest().equals(recorded);
+    }
+
+    /** The digest of all that is shown. Earlier releases wrote it to {@code status.plan.effects}. */
     public String digest() {
         return Sha256.of((json + "\0" + diff).getBytes(StandardCharsets.UTF_8)).hex();
     }
