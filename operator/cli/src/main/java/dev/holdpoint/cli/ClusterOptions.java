@@ -81,7 +81,13 @@ public final class ClusterOptions {
         return file() == null ? read(null).client() : client();
     }
 
-    /** The same with the person's own kubeconfig, also inside an agent, to report what it allows. */
+    /** For a command that can do without the cluster: empty if no context is selected, and it gives up after one try. */
+    public Optional<KubernetesClient> optionalClient() {
+        SelectedKubeconfig selected = read(file());
+        return selected.context().map(any -> selected.impatientClient());
+    }
+
+    /** A client with the person's own kubeconfig, also inside an agent, to report what it allows. */
     public KubernetesClient personsClient() {
         return kubeconfig == null ? read(null).client() : client();
     }

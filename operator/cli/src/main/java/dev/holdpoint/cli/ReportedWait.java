@@ -41,11 +41,16 @@ public record ReportedWait(
                         next.map(NextCommand::command).orElse(null));
     }
 
+    /** The line that names the blocking change or the extra pull request. */
+    public Optional<String> link() {
+        return blockedBy == null
+                ? Optional.ofNullable(url).map(it -> "Extra pull request: " + it)
+                : Optional.of("Blocked by: " + blockedBy + (url == null ? "" : " " + url));
+    }
+
     public Stream<String> lines() {
-        Stream<String> link = blockedBy == null
-                ? Stream.ofNullable(url).map(it -> "Extra pull request: " + it)
-                : Stream.of("Blocked by: " + blockedBy + (url == null ? "" : " " + url));
         return Stream.concat(
-                link, Stream.ofNullable(command).flatMap(it -> new NextCommand(advice, it).lines().stream()));
+                link().stream(),
+                Stream.ofNullable(command).flatMap(it -> new NextCommand(advice, it).lines().stream()));
     }
 }

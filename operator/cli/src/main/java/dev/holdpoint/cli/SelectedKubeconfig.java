@@ -25,6 +25,8 @@ final class SelectedKubeconfig {
     /** The client's default of ten retries keeps a user waiting for 20 seconds when the cluster is unreachable. */
     private static final int RETRIES = 3;
 
+    private static final int SHORT_WAIT_MILLIS = 5_000;
+
     private final Config config;
     private final Optional<ExecConfig> plugin;
 
@@ -99,7 +101,18 @@ final class SelectedKubeconfig {
 
     /** Signs in, and returns a client that the caller closes. */
     KubernetesClient client() {
-        config.setRequestRetryBackoffLimit(RETRIES);
+        return client(RETRIES);
+    }
+
+    /** The same for a command that can do without the cluster, and so must not wait long for one that is unreachable. */
+    KubernetesClient impatientClient() {
+        config.setConnectionTimeout(SHORT_WAIT_MILLIS);
+        config.setRequestTimeout(SHORT_WAIT_MILLIS);
+        return client(0);
+    }
+
+    private KubernetesClient client(int retries) {
+        config.setRequestRetryBackoffLimit(retries);
         Optional<LoginPlugin> login = plugin.map(exec -> LoginPlugin.signIn(exec, config));
         return new KubernetesClientBuilder()
                 .withConfig(config)

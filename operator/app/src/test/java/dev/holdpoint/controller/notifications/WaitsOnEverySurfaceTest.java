@@ -9,13 +9,18 @@ import dev.holdpoint.api.LineStatus;
 import dev.holdpoint.api.ObstacleName;
 import dev.holdpoint.api.PermissionStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.follow.ChangeReport;
+import dev.holdpoint.cli.ledger.WhyCommand;
+import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.console.data.ChangeRow;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.notifications.Notification;
 import dev.holdpoint.review.text.NextCommand;
 import dev.holdpoint.review.text.PullRequestText;
 import dev.holdpoint.review.text.WaitStatuses;
+import dev.holdpoint.testing.KubeServer;
+import dev.holdpoint.testing.Processes;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.net.URL;
@@ -26,10 +31,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each reason for a wait, as the comment, the CLI and MCP, the console and notifications show it. */
+/** Each reason for a wait, as the comment, {@code status}, {@code why} and MCP, the console and notifications show it. */
 class WaitsOnEverySurfaceTest {
     private static final String URL = "https://forge.example/shop/infra/pulls/7";
     private static final String MESSAGE = "words that no reader may parse";
@@ -70,6 +76,9 @@ class WaitsOnEverySurfaceTest {
             Administrator | Planning         | platform  |         | Planning | holdpoint doctor | ADMINISTRATOR
             """;
 
+    @TempDir
+    Path folder;
+
     @Test
     void the_table_and_the_manual_have_every_reason() throws IOException {
         String manual = Files.readString(Path.of(System.getProperty("holdpoint.root"), "docs/reference/waits.md"));
@@ -90,7 +99,8 @@ class WaitsOnEverySurfaceTest {
             String fact,
             String headline,
             String command,
-            Notification.Reason notice) {
+            Notification.Reason notice)
+            throws IOException {
         InfrastructureChange change = change(phase, actor, MESSAGE);
         ChangeStatus status = change.getStatus();
         status.waiting = WaitStatuses.write(
@@ -102,7 +112,12 @@ class WaitsOnEverySurfaceTest {
         ChangeReport report = ChangeReport.of(change);
         ChangeRow row = ChangeRow.of(change);
         List<PendingNotification> sent = ChangeNotifications.of(change, Instant.now(), any -> Optional.empty());
+        String why = why(change);
 
+        assertThat(why).contains(MESSAGE).endsWith("next: " + actor + "\n");
+        assertThat(why.lines().filter(line -> line.startsWith("  to do")))
+                .hasSize(command == null ? 0 : 1)
+                .allMatch(line -> line.endsWith(command));
         assertThat(comment).contains("**" + headline + "**");
         assertThat(List.of(report.nextActor(), row.nextActor())).containsOnly(actor);
         assertThat(row.delay()).isIn("", headline);
@@ -125,6 +140,7 @@ class WaitsOnEverySurfaceTest {
         if (status.waiting.url != null) {
             assertThat(comment).contains(" " + URL + "\n");
             assertThat(report.waiting().lines()).anyMatch(line -> line.endsWith(URL));
+            assertThat(why).contains(URL);
             assertThat(row.delay()).isEqualTo(headline);
             assertThat(sent).allMatch(it -> it.item().url().equals(Optional.of(URL)));
         }
@@ -154,6 +170,19 @@ class WaitsOnEverySurfaceTest {
         assertThat(new PullRequestText(change).comment("", Optional.empty(), "", "", 60_000))
                 .contains("Blocked by `a/first`")
                 .doesNotContain("@all");
+    }
+
+    /** Runs {@code holdpoint why} in a clone that has nothing of the change. */
+    private String why(InfrastructureChange change) throws IOException {
+        Processes.must(folder, "git", "init", "-q");
+        try (KubeServer server = new KubeServer()) {
+            InfrastructureChange stored = server.client().resource(change).create();
+            stored.setStatus(change.getStatus());
+            server.client().resource(stored).updateStatus();
+            String kubeconfig = StateCli.on(server, folder).kubeconfig().toString();
+            return Cli.run(new WhyCommand(), "a/b", "--clone", folder.toString(), "--kubeconfig", kubeconfig)
+                    .output();
+        }
     }
 
     private static void add(InfrastructureChange change, String fact, String command) {

@@ -1,9 +1,11 @@
 package dev.holdpoint.cli.ledger;
 
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.change.RefNames;
@@ -24,6 +26,7 @@ import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.review.RuleBook;
 import dev.holdpoint.review.text.Sentences;
+import dev.holdpoint.settings.audit.DecisionAudit;
 import dev.holdpoint.settings.audit.LedgerProof;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -36,14 +39,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Works out what a change is waiting for, from the contents of a clone. It does no I/O. */
+/** Works out what a change is waiting for, from the contents of a clone and, if the cluster answered, from its status. It does no I/O. */
 final class Waiting {
     private final LedgerProof.Result.Sound ledger;
+    private final Optional<LiveWait> live;
     private final List<Line> lines = new ArrayList<>();
     private String next = "holdpoint";
 
-    Waiting(LedgerProof.Result.Sound ledger) {
+    Waiting(LedgerProof.Result.Sound ledger, Optional<LiveWait> live) {
         this.ledger = ledger;
+        this.live = live;
     }
 
     /**
@@ -51,8 +56,13 @@ final class Waiting {
      *
      * @param commit that the branch points at
      * @param tags of the round
+     * @param covered whether its review says that an auto-approval rule covers the plan
      */
-    record Round(ApprovalStatement template, byte[] review, String commit, List<SignedTag> tags) {}
+    record Round(ApprovalStatement template, byte[] review, String commit, List<SignedTag> tags, boolean covered) {
+        boolean isIntact() {
+            return Sha256.of(review).equals(template.pins().review());
+        }
+    }
 
     /** What a line is about; the words are those that people and programs read. */
     enum Kind {
@@ -93,7 +103,9 @@ final class Waiting {
     Answer of(String change, Optional<Round> round, Optional<byte[]> review, Instant now) {
         Optional<String> uid = uid(change, round);
         Optional<ChangeEnded> end = end(uid);
-        Optional<Proven> refusal = refusal(uid, round);
+        Optional<Proven> refusal = refusal(uid, round)
+                .filter(any ->
+                        live.map(it -> it.progress().phase() == Phase.Refused).orElse(true));
         if (end.isPresent()) {
             satisfied("ended as " + end.get().end().phase() + ": " + end.get().message());
             next = end.get().end() == ChangeEnded.End.FAILED ? "requester" : "nobody";
@@ -113,11 +125,12 @@ final class Waiting {
             unsatisfied("no preview is published on its branch");
         } else {
             published(round.get(), now);
-            Interventions interventions = new Interventions(ledger.history());
-            ledger.history().polls(round.get().template().subject().uid()).stream()
-                    .findFirst()
-                    .flatMap(poll -> interventions.pause(poll.stack()))
-                    .ifPresent(pause -> unsatisfied(pause.words()));
+        }
+        // A status cannot overrule the ledger's end, or vouch for an edited review.
+        if (live.isPresent() && end.isEmpty() && round.map(Round::isIntact).orElse(true)) {
+            Answer answer = live.get().answer();
+            lines.addAll(answer.lines());
+            next = answer.next();
         }
         return new Answer(List.copyOf(lines), next);
     }
@@ -133,6 +146,7 @@ final class Waiting {
     /** A name may be taken again once its change has ended; without a preview the last one in the ledger is meant. */
     private Optional<String> uid(String change, Optional<Round> round) {
         return round.map(it -> it.template().subject().uid())
+                .or(() -> live.map(LiveWait::uid))
                 .or(() -> ledger.history().proven().stream()
                         .flatMap(proven -> subject(proven.fact()).stream())
                         .filter(subject -> subject.change().equals(change))
@@ -204,7 +218,7 @@ final class Waiting {
         ApprovalStatement template = round.template();
         satisfied("round " + template.round() + " (tier "
                 + template.tier().name().toLowerCase(Locale.ROOT) + ") is published as commit " + round.commit());
-        if (!Sha256.of(round.review()).equals(template.pins().review())) {
+        if (!round.isIntact()) {
             unsatisfied("REVIEW.md is not the text that APPROVE.txt names: do not vote on it");
             next = "platform";
             return;
@@ -221,8 +235,31 @@ final class Waiting {
         } else if (!now.isBefore(template.expires())) {
             unsatisfied("the round expired at " + template.expires());
             next = "requester";
+        } else if (live.isEmpty()) {
+            unordered(round, now);
+        }
+    }
+
+    /** A hold delays the order's entry, so the approvals are counted here. */
+    private void unordered(Round round, Instant now) {
+        ApprovalStatement template = round.template();
+        List<VoteContext> polls = ledger.history().polls(template.subject().uid());
+        Optional<Intervention> pause = polls.stream().findFirst().flatMap(poll -> pause(poll.stack()));
+        Line status =
+                new Line(Kind.TO_DO, "holdpoint status " + template.subject().id());
+        if (round.covered() || DecisionAudit.hasQuorum(ledger, template, now)) {
+            satisfied(round.covered() ? need(round.review()) : "the round has the approvals that its stack requires");
+            pause.ifPresentOrElse(this::paused, () -> {
+                unsatisfied("approved, and held before its apply; only its status says by what");
+                lines.add(status);
+            });
         } else {
             unsatisfied(need(round.review()) + "; until " + template.expires());
+            pause.ifPresent(it -> unsatisfied(it.words()));
+            if (polls.stream().anyMatch(poll -> poll.template().round() < template.round())) {
+                unsatisfied("approvals of an earlier round may have been kept; only its status says so");
+                lines.add(status);
+            }
             lines.add(new Line(
                     Kind.TO_DO,
                     CommandText.approve(
@@ -230,6 +267,16 @@ final class Waiting {
                             template.pins().plan().hex())));
             next = "approvers";
         }
+    }
+
+    private Optional<Intervention> pause(String stack) {
+        return new Interventions(ledger.history()).pause(stack);
+    }
+
+    private void paused(Intervention pause) {
+        unsatisfied(pause.words());
+        lines.add(new Line(Kind.TO_DO, CommandText.resume(pause.stack())));
+        next = "platform";
     }
 
     /** The review's own first line: how many must approve. */
@@ -305,6 +352,10 @@ final class Waiting {
                 .stops(approved.template().subject().uid(), approved.template().round())
                 .forEach(stop -> unsatisfied(stop.words()));
         unsatisfied("its end is not recorded yet");
+        if (live.isEmpty()
+                && ledger.history().intent(place.stack(), place.order()).isEmpty()) {
+            pause(place.stack()).ifPresent(this::paused);
+        }
     }
 
     /** Approvals that may still be applied before this one. Whoever was approved beside a state that moved is with people again. */

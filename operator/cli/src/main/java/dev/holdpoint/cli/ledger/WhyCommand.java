@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.ledger;
 
 import dev.holdpoint.cli.CliCommand;
+import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.PullRequestName;
 import dev.holdpoint.cli.Results;
@@ -14,6 +15,7 @@ import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.review.text.PlanSummary;
 import dev.holdpoint.settings.audit.LedgerProof;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -27,7 +29,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code why}: what a change is waiting for, from a clone, in one screen. */
-@Command(description = "Shows what a change is waiting for, and who acts next. Needs a clone, but no cluster.")
+@Command(
+        description = {
+            "Shows what a change is waiting for, and who acts next.",
+            "Needs a clone, but no cluster. If one is selected, it also shows the waits that Git does not record."
+        })
 public final class WhyCommand extends CliCommand {
     @Parameters(paramLabel = "CHANGE", description = ChangeResolver.CHANGE)
     private String change;
@@ -43,6 +49,9 @@ public final class WhyCommand extends CliCommand {
 
     @Mixin
     private LedgerOptions ledger = new LedgerOptions();
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Mixin
     private Results results = new Results();
@@ -88,12 +97,22 @@ public final class WhyCommand extends CliCommand {
             Optional<Waiting.Round> round = round(clone, name);
             say(
                     name,
-                    new Waiting((LedgerProof.Result.Sound) proof)
+                    new Waiting((LedgerProof.Result.Sound) proof, live(name, round))
                             .of(name.toString(), round, review(clone, name), Instant.now()));
             return Exit.DONE;
         } catch (Clone.Odd e) {
             throw UserError.badInput(e.file() + ": " + e.getMessage());
         }
+    }
+
+    private Optional<LiveWait> live(ChangeId name, Optional<Waiting.Round> round) {
+        return ledger.isOffline()
+                ? Optional.empty()
+                : LiveWait.read(
+                        cluster.in(folder),
+                        name,
+                        round.map(it -> it.template().subject().uid()),
+                        why -> terminal.note("only the waits that Git records are shown: " + why));
     }
 
     private void say(ChangeId name, Waiting.Answer answer) {
@@ -153,7 +172,10 @@ public final class WhyCommand extends CliCommand {
         }
         ApprovalStatement template = ApprovalStatement.parse(text.get())
                 .orThrow(reason -> UserError.badInput("APPROVE.txt of " + name + ": " + reason));
-        return Optional.of(new Waiting.Round(template, review.get(), commit.get(), tags(clone, template)));
+        boolean covered = clone.file(commit.get(), name.folder() + "plan.json")
+                .filter(PlanSummary::asksNobody)
+                .isPresent();
+        return Optional.of(new Waiting.Round(template, review.get(), commit.get(), tags(clone, template), covered));
     }
 
     private static List<SignedTag> tags(Clone clone, ApprovalStatement template) throws Clone.Odd {

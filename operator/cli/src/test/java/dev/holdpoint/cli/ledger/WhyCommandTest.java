@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.cli.clone.LedgerInClone;
+import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
@@ -15,6 +20,7 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.settings.audit.LedgerProof;
 import dev.holdpoint.testing.GitShop;
+import dev.holdpoint.testing.KubeServer;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
@@ -36,18 +42,36 @@ class WhyCommandTest {
 
     private GitShop git;
     private Path clone;
+    private Path kubeconfig;
 
     @BeforeEach
     void publish() throws IOException {
         git = new GitShop(folder);
         clone = git.clone("ada");
+        kubeconfig = Files.writeString(folder.resolve("no-cluster"), "apiVersion: v1\nkind: Config\n");
         publish(1);
     }
 
+    private Cli run(String... words) {
+        List<String> line = new ArrayList<>(List.of(words));
+        line.addAll(List.of("--kubeconfig", kubeconfig.toString()));
+        return Cli.run(new WhyCommand(), line.toArray(String[]::new));
+    }
+
+    /** The note goes to stderr. */
+    private static String withoutNote(Cli cli) {
+        assertThat(cli.output().lines().findFirst().orElseThrow()).endsWith("no cluster is selected");
+        return cli.output().split("\n", 2)[1];
+    }
+
     private void publish(int round) throws IOException {
+        publish(git.shop.template(round));
+    }
+
+    private void publish(ApprovalStatement template) throws IOException {
         Path page = Files.createDirectories(clone.resolve(".holdpoint/changes/agents/more-memory"));
         Files.write(page.resolve("REVIEW.md"), Shop.REVIEW);
-        Files.write(page.resolve("APPROVE.txt"), git.shop.template(round).render());
+        Files.write(page.resolve("APPROVE.txt"), template.render());
         Processes.must(clone, "git", "add", "-A");
         Processes.must(clone, "git", "-c", "user.name=o", "-c", "user.email=o@o", "commit", "-q", "-m", "preview");
         Processes.must(clone, "git", "push", "-q", "origin", "HEAD:refs/heads/holdpoint/agents/more-memory");
@@ -67,7 +91,7 @@ class WhyCommandTest {
                 "--root",
                 git.shop.root().hex()));
         words.addAll(List.of(more));
-        return Cli.run(new WhyCommand(), words.toArray(String[]::new));
+        return run(words.toArray(String[]::new));
     }
 
     @Test
@@ -76,6 +100,67 @@ class WhyCommandTest {
         Cli cli = why();
         assertThat(cli.exit()).isEqualTo(Exit.DONE);
         assertThat(cli.output()).contains("satisfied    round 1 (tier normal)", "ada: approve, recorded as entry 5");
+    }
+
+    @Test
+    void a_round_with_all_approvals_and_no_order_asks_for_no_approval() throws Clone.Odd {
+        git.append(with());
+        assertThat(beforeExpiry().of(Waiting.Kind.TO_DO)).anyMatch(it -> it.startsWith("holdpoint approve "));
+
+        git.append(git.shop.vote("ada", "approve", 1));
+        Waiting.Answer held = beforeExpiry();
+        assertThat(held.of(Waiting.Kind.TO_DO)).containsExactly("holdpoint status agents/more-memory");
+        assertThat(held.next()).isEqualTo("holdpoint");
+
+        git.append(git.shop.vote("ada", "withdraw", 1));
+        assertThat(beforeExpiry().next()).isEqualTo("approvers");
+    }
+
+    @Test
+    void the_status_decides_if_the_cluster_has_this_change_and_answers() throws IOException {
+        git.append(with());
+        try (KubeServer server = new KubeServer()) {
+            kubeconfig = StateCli.on(server, folder).kubeconfig();
+            InfrastructureChange change =
+                    server.client().getKubernetesSerialization().unmarshal("""
+                    metadata: {namespace: agents, name: more-memory}
+                    spec: {title: More, requester: bot, stacks: [shop], source: {files: []}}
+                    status: {phase: Planning, nextActor: platform, message: the quota is full, round: 2}
+                    """, InfrastructureChange.class);
+            ChangeStatus status = change.getStatus();
+            change = server.client().resource(change).create();
+            change.setStatus(status);
+            server.client().resource(change).updateStatus();
+            assertThat(why().output())
+                    .as("the clone's round is of another change with that name")
+                    .contains("the selected cluster does not have this change")
+                    .doesNotContain("quota");
+
+            publish(git.shop.template("more-memory", change.getMetadata().getUid(), 1));
+            assertThat(why().output())
+                    .contains("unsatisfied  the quota is full", "to do        holdpoint doctor")
+                    .endsWith("next: platform\n");
+            assertThat(why("--offline").output()).doesNotContain("quota");
+        }
+
+        Cli unreachable = why();
+        assertThat(unreachable.exit()).isEqualTo(Exit.DONE);
+        assertThat(unreachable.output()).contains("only the waits that Git records are shown: cannot read", "round 1");
+    }
+
+    private Waiting.Answer beforeExpiry() throws Clone.Odd {
+        Processes.must(clone, "git", "fetch", "-q", "origin");
+        Clone fetched = new Clone(clone);
+        LedgerProof.Result proof = new LedgerInClone(
+                        fetched, fetched.ledger("origin").orElseThrow())
+                .prove(new LedgerProof(Optional.empty()), Optional.empty());
+        return new Waiting((LedgerProof.Result.Sound) proof, Optional.empty())
+                .of(
+                        "agents/more-memory",
+                        Optional.of(
+                                new Waiting.Round(git.shop.template(1), Shop.REVIEW, Shop.PREVIEW, List.of(), false)),
+                        Optional.empty(),
+                        Shop.NOW);
     }
 
     @Test
@@ -91,7 +176,7 @@ class WhyCommandTest {
     @Test
     void programs_read_the_same_as_json() throws IOException {
         git.append(with(git.shop.vote("ada", "approve", 1)));
-        JsonNode said = new ObjectMapper().readTree(why("-o", "json").output());
+        JsonNode said = new ObjectMapper().readTree(withoutNote(why("-o", "json")));
         assertThat(said.path("format").asText()).isEqualTo("holdpoint.dev/why/v1");
         assertThat(said.path("change").asText()).isEqualTo("agents/more-memory");
         assertThat(said.path("satisfied").toString()).contains("ada: approve, recorded as entry 5");
@@ -160,13 +245,10 @@ class WhyCommandTest {
                 refused("holdpoint-agents/pr-7-1-0a1b2c3d", 1, "edit-outside-stack"),
                 refused("holdpoint-agents/8", 2, "edit-empty")));
 
-        assertThat(Cli.run(new WhyCommand(), "7", "--clone", clone.toString()).output())
+        assertThat(run("7", "--clone", clone.toString()).output())
                 .contains("is the change holdpoint-agents/pr-7-1-0a1b2c3d", "was refused");
-        assertThat(Cli.run(new WhyCommand(), "8", "--clone", clone.toString()).output())
-                .startsWith("holdpoint-agents/8\n");
-        assertThat(Cli.run(new WhyCommand(), "#7", "--clone", clone.toString(), "--offline")
-                        .output())
-                .contains("leave out --offline");
+        assertThat(withoutNote(run("8", "--clone", clone.toString()))).startsWith("holdpoint-agents/8\n");
+        assertThat(run("#7", "--clone", clone.toString(), "--offline").output()).contains("leave out --offline");
     }
 
     @Test
@@ -201,7 +283,7 @@ class WhyCommandTest {
     @Test
     void edits_refused_before_there_was_a_plan_say_what_to_do_instead() {
         git.append(with(refused("agents/other", 1, "edit-outside-stack")));
-        Cli cli = Cli.run(new WhyCommand(), "agents/other", "--clone", clone.toString());
+        Cli cli = run("agents/other", "--clone", clone.toString());
         assertThat(cli.output())
                 .contains("edit-outside-stack: a path outside the stack's")
                 .contains("one change per stack")
@@ -239,7 +321,7 @@ class WhyCommandTest {
                         Optional.empty(),
                         "not needed"),
                 refused("agents/other", 1, "edit-empty")));
-        Cli cli = Cli.run(new WhyCommand(), "agents/other", "--clone", clone.toString());
+        Cli cli = run("agents/other", "--clone", clone.toString());
         assertThat(cli.output()).contains("edit-empty").doesNotContain("ended");
     }
 
@@ -259,43 +341,44 @@ class WhyCommandTest {
 
     @Test
     void before_anything_is_published_it_says_so() {
-        Cli cli = Cli.run(new WhyCommand(), "agents/other", "--clone", clone.toString());
+        Cli cli = run("agents/other", "--clone", clone.toString());
         assertThat(cli.output()).contains("no preview is published").endsWith("next: holdpoint\n");
-        assertThat(Cli.run(new WhyCommand(), "non sense", "--clone", clone.toString())
-                        .exit())
-                .isEqualTo(Exit.BAD_INPUT);
+        assertThat(run("non sense", "--clone", clone.toString()).exit()).isEqualTo(Exit.BAD_INPUT);
     }
 
     @Test
     void a_tag_that_does_not_count_says_why_and_an_open_round_waits_for_approvers() {
         LedgerProof.Result.Sound nothing =
                 (LedgerProof.Result.Sound) new LedgerProof(Optional.empty()).prove(List.of(), Optional.empty());
-        Waiting.Answer open = new Waiting(nothing)
+        Waiting.Answer open = new Waiting(nothing, Optional.empty())
                 .of(
                         "agents/more-memory",
                         Optional.of(new Waiting.Round(
                                 git.shop.template(1),
                                 Shop.REVIEW,
                                 Shop.PREVIEW,
-                                List.of(git.shop.tag("ada", "approve", 1)))),
+                                List.of(git.shop.tag("ada", "approve", 1)),
+                                false)),
                         Optional.empty(),
                         Shop.NOW);
         assertThat(open.of(Waiting.Kind.UNSATISFIED))
                 .anySatisfy(line -> assertThat(line).contains("is not judged: the ledger has no roster"))
                 .anySatisfy(line -> assertThat(line).contains("What would happen; until 2026-11-22T18:00:00Z"));
         assertThat(open.next()).isEqualTo("approvers");
-        Waiting.Answer late = new Waiting(nothing)
+        Waiting.Answer late = new Waiting(nothing, Optional.empty())
                 .of(
                         "agents/more-memory",
-                        Optional.of(new Waiting.Round(git.shop.template(1), Shop.REVIEW, Shop.PREVIEW, List.of())),
+                        Optional.of(
+                                new Waiting.Round(git.shop.template(1), Shop.REVIEW, Shop.PREVIEW, List.of(), false)),
                         Optional.empty(),
                         Instant.parse("2026-12-01T00:00:00Z"));
         assertThat(late.lines().toString()).contains("expired");
         assertThat(late.next()).isEqualTo("requester");
-        Waiting.Answer swapped = new Waiting(nothing)
+        Waiting.Answer swapped = new Waiting(nothing, Optional.empty())
                 .of(
                         "agents/more-memory",
-                        Optional.of(new Waiting.Round(git.shop.template(1), new byte[0], Shop.PREVIEW, List.of())),
+                        Optional.of(
+                                new Waiting.Round(git.shop.template(1), new byte[0], Shop.PREVIEW, List.of(), false)),
                         Optional.empty(),
                         Shop.NOW);
         assertThat(swapped.lines().toString()).contains("do not vote on it");
@@ -304,7 +387,7 @@ class WhyCommandTest {
 
     @Test
     void a_folder_that_is_no_clone_is_bad_input() {
-        Cli cli = Cli.run(new WhyCommand(), "agents/more-memory", "--repo", folder.toString());
+        Cli cli = run("agents/more-memory", "--repo", folder.toString());
 
         assertThat(cli.exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(cli.output()).contains(folder + " is no clone; go to yours, or name it by --repo");

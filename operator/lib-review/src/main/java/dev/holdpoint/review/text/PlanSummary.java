@@ -118,6 +118,23 @@ public final class PlanSummary {
         }
     }
 
+    /** Whether a published plan says that it needs no approval; false if it cannot be read. For display only. */
+    public static boolean asksNobody(byte[] document) {
+        try (JsonParser json = JSON.createParser(document)) {
+            json.nextToken();
+            while (json.nextToken() == JsonToken.FIELD_NAME) {
+                json.nextToken();
+                if (json.currentName().equals("verdict")) {
+                    return json.getText().equals(VerdictJson.NOBODY);
+                }
+                json.skipChildren();
+            }
+            return false;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private static void change(JsonGenerator json, ClassifiedChange one, ReviewModel model) throws IOException {
         PlannedAction action = one.action();
         Redactor redactor = model.redactor();

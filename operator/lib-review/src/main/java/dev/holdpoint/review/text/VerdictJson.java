@@ -15,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 public final class VerdictJson {
     private static final JsonFactory JSON = new JsonFactory();
 
+    static final String NOBODY = "nobody";
+
     private VerdictJson() {}
 
     /** The document as text, with a line end. */
@@ -48,7 +50,7 @@ public final class VerdictJson {
     static String word(Verdict verdict, Quorum quorum) {
         return switch (verdict) {
             case Verdict.Refused r -> "refused";
-            case Verdict.Humans h -> quorum.required() == 0 ? "nobody" : "humans";
+            case Verdict.Humans h -> quorum.required() == 0 ? NOBODY : "humans";
         };
     }
 

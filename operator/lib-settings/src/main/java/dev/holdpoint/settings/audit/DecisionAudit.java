@@ -1,5 +1,6 @@
 package dev.holdpoint.settings.audit;
 
+import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Verifies every recorded decision again, from its attachments and the roster of its time: each vote through all steps,
@@ -90,6 +92,37 @@ public final class DecisionAudit {
             audit.objection(proven, number).ifPresent(why -> objections.add(new Objection(number, why)));
         }
         return objections;
+    }
+
+    /** Whether the approvals that the ledger has for a round meet its stack's quorum. Approvals kept from earlier rounds are not counted. */
+    public static boolean hasQuorum(LedgerProof.Result.Sound ledger, ApprovalStatement template, Instant now) {
+        History history = ledger.history();
+        Round round = Round.of(template);
+        Optional<Roster> roster = ledger.settings().rosterAt(Long.MAX_VALUE);
+        Optional<StackDocuments> documents = history.polls(round.changeUid()).stream()
+                .filter(poll -> poll.template().equals(template))
+                .findFirst()
+                .flatMap(poll -> StackDocuments.recorded(history.proven(), poll.stack()));
+        Optional<List<PolicySpec>> policies =
+                documents.flatMap(it -> it.policySpecs().ok());
+        if (roster.isEmpty() || policies.isEmpty()) {
+            return false;
+        }
+        DecisionAudit audit = new DecisionAudit(ledger.settings());
+        audit.witnessed.put(round, history.reviews(round.changeUid(), round.round()));
+        audit.heard.put(
+                round,
+                history.proven().stream()
+                        .flatMap(it -> it.fact() instanceof VoteRecorded vote ? Stream.of(vote) : Stream.empty())
+                        .filter(vote -> vote.poll().template().equals(template))
+                        .toList());
+        return Ballot.judge(
+                        template,
+                        audit.sound(round, UnaryOperator.identity(), documents.orElseThrow(), roster.get(), now),
+                        history.recorded(round.changeUid(), round.round()),
+                        roster.get().effective(Quorums.toApply(template.tier(), policies.get())))
+                .granted()
+                .isPresent();
     }
 
     private Optional<String> objection(Proven proven, long number) {
