@@ -52,8 +52,8 @@ record LinePlaces(Changes changes, Clock clock) {
         Duration grace = line.since != null && next == Actor.HOLDPOINT ? LinePlace.SHORT_DELAY : Duration.ZERO;
         line.approvedAt = Objects.requireNonNullElse(line.approvedAt, now().toString());
         ChangeGroup group = ChangeGroup.of(context.change(), changes);
-        GroupFlow flow = group.flow(context.history());
-        line.since = !flow.areOthersApproved(context.stack())
+        GroupFlow flow = group.flow(context.history(), changes);
+        line.since = !flow.takesPlace(context.stack())
                 ? null
                 : Stream.concat(
                                 Stream.of(line),

@@ -98,14 +98,13 @@ public record GroupFlow(List<GroupMember> members) {
         }
         List<GroupMember> unready = unready(stack);
         if (!unready.isEmpty()) {
+            List<GroupMember> unapproved = unready.stream()
+                    .filter(it -> !it.progress().isInLine() && it.progress() != Progress.STALLED)
+                    .toList();
             return Optional.of(
-                    areOthersApproved(stack)
+                    unapproved.isEmpty()
                             ? hold("approved; no stack is applied until all are next in line: ", unready)
-                            : hold(
-                                    "approved; no stack is applied until all are approved: ",
-                                    unready.stream()
-                                            .filter(it -> !it.progress().isInLine())
-                                            .toList()));
+                            : hold("approved; no stack is applied until all are approved: ", unapproved));
         }
         List<GroupMember> before =
                 upstreams(stack).filter(it -> it.progress() != Progress.APPLIED).toList();
@@ -118,12 +117,19 @@ public record GroupFlow(List<GroupMember> members) {
                         before));
     }
 
+    /** The same group, if the lines of these stacks stand still. Its other stacks then let later changes pass. */
+    public GroupFlow withStalled(LazyFact<Set<String>> stacks) {
+        return new GroupFlow(members.stream()
+                .map(it -> it.progress().isInLine() && stacks.get().contains(it.stack()) ? it.stalled() : it)
+                .toList());
+    }
+
     public boolean hasStarted() {
         return members.stream().anyMatch(it -> STARTED.contains(it.progress()));
     }
 
-    /** Whether an approved stack takes a place in its line, because no other lacks an approval. */
-    public boolean areOthersApproved(String stack) {
+    /** Whether an approved stack takes a place in its line, because no other waits for a person. */
+    public boolean takesPlace(String stack) {
         return unready(stack).stream().allMatch(it -> it.progress().isInLine());
     }
 
@@ -225,8 +231,17 @@ public record GroupFlow(List<GroupMember> members) {
         return switch (progress) {
             case UNPLANNABLE, DRAFTED, FAILED, STOPPED -> Actor.REQUESTER;
             case UNAPPROVED -> Actor.APPROVERS;
-            case PLANNING, IN_LINE, REPLANNING, PASSED, APPROVED, DELAYED, STARTING, APPLYING, APPLIED, REVIEWED ->
-                Actor.HOLDPOINT;
+            case PLANNING,
+                    IN_LINE,
+                    REPLANNING,
+                    PASSED,
+                    STALLED,
+                    APPROVED,
+                    DELAYED,
+                    STARTING,
+                    APPLYING,
+                    APPLIED,
+                    REVIEWED -> Actor.HOLDPOINT;
         };
     }
 }

@@ -29,6 +29,10 @@ public record GroupMember(
         return progress == Progress.UNPLANNABLE && readsOutputs;
     }
 
+    GroupMember stalled() {
+        return new GroupMember(stack, Progress.STALLED, upstreams, applied, readsOutputs, skips);
+    }
+
     /** How far the stack's change has come. */
     public enum Progress {
         PLANNING("being planned"),
@@ -42,6 +46,8 @@ public record GroupMember(
         REPLANNING("being planned again"),
         /** Approved, with neither its turn nor a place that others wait for. */
         PASSED("delayed"),
+        /** Approved, and in a line that stands still: see {@link LinePlace#stallsStack}. */
+        STALLED("behind a change that waits for a person"),
         APPROVED("approved"),
         /** Approved, and waiting for a reason of its own, such as an apply window. */
         DELAYED("approved, and delayed"),

@@ -36,6 +36,13 @@ public record LinePlace(
                                 || (phase == FlowPhase.PLANNING && next == Actor.HOLDPOINT)));
     }
 
+    /** Whether the change has its stack's lock or lacks its merge, and only a person can end that. */
+    public boolean stallsStack() {
+        return (phase == FlowPhase.APPLYING || phase == FlowPhase.APPLIED)
+                && next != Actor.HOLDPOINT
+                && next != Actor.NOBODY;
+    }
+
     private boolean hasOrder() {
         return phase == FlowPhase.APPROVED || phase == FlowPhase.APPLYING;
     }

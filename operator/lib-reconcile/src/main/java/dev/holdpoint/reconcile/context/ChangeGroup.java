@@ -9,6 +9,7 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.flow.GroupMember.Progress;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.reconcile.Changes;
@@ -144,6 +145,11 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
                 .toList());
     }
 
+    /** The same with a look at the other changes of the group's stacks. */
+    public GroupFlow flow(History history, Changes all) {
+        return flow(history).withStalled(new LazyFact<>(() -> StackLine.stalledStacks(all)));
+    }
+
     /** Once a person has stopped one apply, the stacks that have no order yet get none. */
     private Progress progressInGroup(InfrastructureChange change) {
         return phase(change) == Phase.AwaitingApproval
@@ -222,7 +228,7 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
     /** The schedule of the change's group; it has no members if the change is planned alone. */
     public static GroupFlow flowOf(ChangeContext context, Changes changes) {
         return isMember(context.change())
-                ? of(context.change(), changes).flow(context.history())
+                ? of(context.change(), changes).flow(context.history(), changes)
                 : new GroupFlow(List.of());
     }
 }

@@ -7,6 +7,7 @@ import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.LinePlace;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.review.text.ChangeProgress;
@@ -14,9 +15,12 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Reads the line of a stack from the statuses of its changes. See {@link LinePlace}. */
 public record StackLine(Changes changes, Clock clock) {
@@ -30,6 +34,42 @@ public record StackLine(Changes changes, Clock clock) {
                 ChangeProgress.of(change).actor().orElse(Actor.HOLDPOINT),
                 line.map(it -> it.since).map(Instant::parse),
                 line.map(it -> it.yieldsAt).map(Instant::parse));
+    }
+
+    /** Once its end is recorded a change has released its stack, even if its pull request still needs a person. */
+    public static boolean stalls(InfrastructureChange change) {
+        return placeOf(change).stallsStack() && !ChangeObservation.of(change).recorded();
+    }
+
+    /** The stacks whose lines stand still until a person acts. */
+    public static Set<String> stalledStacks(Changes changes) {
+        Set<String> stacks = new HashSet<>();
+        changes.eachOutline(change -> {
+            if (stalls(change)) {
+                stacks.add(ChangeGroup.stack(change));
+            }
+        });
+        return stacks;
+    }
+
+    /** The outlines of the changes in this change's line, and of the other stacks of their pull requests. */
+    public List<InfrastructureChange> groupsBehind(InfrastructureChange change) {
+        Set<Long> pulls = others(change, StackLine::hasLine).stream()
+                .flatMap(other -> ChangeGroup.pullRequest(other).stream())
+                .collect(Collectors.toSet());
+        List<InfrastructureChange> found = new ArrayList<>();
+        changes.eachOutline(other -> {
+            if (hasLine(other)
+                    && ChangeGroup.pullRequest(other).filter(pulls::contains).isPresent()) {
+                found.add(other);
+            }
+        });
+        return found;
+    }
+
+    private static boolean hasLine(InfrastructureChange change) {
+        ChangeProgress progress = ChangeProgress.of(change);
+        return progress.status().line != null && !progress.hasEnded();
     }
 
     /** The first in line, if that comes before a change at this place. */

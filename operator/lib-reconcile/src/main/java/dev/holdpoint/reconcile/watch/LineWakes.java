@@ -7,12 +7,13 @@ import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
+import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StackLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** Wakes the changes that wait for the line of their stack when another one enters or leaves it. */
+/** Wakes the changes that wait for the line of their stack when another one enters or leaves it, or when it stalls or moves again. */
 public final class LineWakes implements Role {
     private final Role role;
     private final StackLine line;
@@ -20,6 +21,9 @@ public final class LineWakes implements Role {
 
     /** By UID, the changes that blocked others when they were last seen. */
     private final BoundedCache<Boolean> blocking = new BoundedCache<>();
+
+    /** By UID, the changes that stalled their stack when they were last seen. */
+    private final BoundedCache<Boolean> stalling = new BoundedCache<>();
 
     public LineWakes(Role role, StackLine line, Consumer<InfrastructureChange> wake) {
         this.role = role;
@@ -44,6 +48,13 @@ public final class LineWakes implements Role {
                             other -> !ChangeObservation.of(other).hasEnded() && isConcerned(other.getStatus(), blocks))
                     .forEach(wake);
             blocking.put(uid, blocks);
+        }
+        boolean stalls = StackLine.stalls(change);
+        // The others read this from the informer. If that lags, its event brings another reconcile.
+        if (stalls != stalling.get(uid).orElse(false)
+                && stalls == StackLine.stalledStacks(line.changes()).contains(ChangeGroup.stack(change))) {
+            line.groupsBehind(change).forEach(wake);
+            stalling.put(uid, stalls);
         }
         Duration again = role.reconcile(change);
         return place.yieldsAt()
