@@ -913,7 +913,7 @@ spec:
                     pattern: "^[0-9a-f]{64}$"
                     type: string
                   effects:
-                    description: SHA-256 of the effects as the review shows them.
+                    description: "SHA-256 of the effects as the review shows them, without the number of unchanged resources."
                     maxLength: 64
                     pattern: "^[0-9a-f]{64}$"
                     type: string
@@ -1376,6 +1376,12 @@ spec:
                 maxItems: 32
                 type: array
                 x-kubernetes-list-type: atomic
+              requeue:
+                description: "Set while the apply's Job is replaced: Requested by the operator, then Confirmed by the attestor, which releases no pod of that Job."
+                enum:
+                - Confirmed
+                - Requested
+                type: string
               reviewAt:
                 description: "Where to review the change: the pull request's URL, or without a forge the branch."
                 maxLength: 1024

@@ -28,6 +28,9 @@ final class PendingRuns implements Runs {
     /** The creation time of Jobs.  */
     Instant created = Shop.NOW;
 
+    /** Runs after the operator has decided to delete an apply Job, and before the Job is gone. */
+    Runnable beforeDiscardingApply = () -> {};
+
     private static Key key(RunRequest run) {
         return new Key(run.kind(), run.asker(), run.change().uid, run.round());
     }
@@ -45,7 +48,8 @@ final class PendingRuns implements Runs {
         List<String> attempts = new ArrayList<>(find(run.kind(), run.asker(), run.change().uid, run.round())
                 .map(Observation::ours)
                 .orElse(List.of()));
-        if (!attempts.contains(job(run))) {
+        // An apply Job of an earlier process stays that process's.
+        if (!attempts.contains(job(run)) && (run.kind() != RunKind.APPLY || !jobs.containsKey(key(run)))) {
             attempts.add(job(run));
         }
         jobs.put(
@@ -128,6 +132,7 @@ final class PendingRuns implements Runs {
 
     @Override
     public void discardApply(String changeUid, Predicate<Observation> still) {
+        beforeDiscardingApply.run();
         jobs.keySet().removeIf(key -> key.changeUid().equals(changeUid) && key.kind() == RunKind.APPLY);
         pods.keySet().retainAll(jobs.keySet());
         waiting.removeIf(run -> !jobs.containsKey(key(run)));

@@ -29,6 +29,7 @@ class QueuedGroupTest extends OnSeveralStacks {
         queueThreePods();
 
         pass(Duration.ofMinutes(90));
+        replaceJobs();
         assertThat(stacks.runs.waiting()).isEmpty();
         assertThat(STACKS)
                 .allSatisfy(stack -> assertThat(status(1, stack).message).contains("the sale"));
@@ -42,6 +43,7 @@ class QueuedGroupTest extends OnSeveralStacks {
 
         stacks.restart();
         stacks.work();
+        replaceJobs();
         assertThat(stacks.runs.waiting())
                 .as("new Jobs, without the pods that the former operator asked for")
                 .hasSize(2)
@@ -73,6 +75,11 @@ class QueuedGroupTest extends OnSeveralStacks {
                                 .count()
                         == 3);
         stacks.runs.waiting().forEach(stacks.runs::findNoRoom);
+    }
+
+    private void replaceJobs() throws Exception {
+        stacks.workUntil(
+                "the attestor's consent", () -> STACKS.stream().allMatch(stack -> status(1, stack).requeue == null));
     }
 
     private void pass(Duration time) throws Exception {

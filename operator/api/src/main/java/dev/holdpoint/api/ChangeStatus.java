@@ -162,6 +162,10 @@ public final class ChangeStatus {
     @JsonPropertyDescription("When the requester last pushed other edits or marked the draft ready, in RFC 3339.")
     public String revisedAt;
 
+    @JsonPropertyDescription(
+            "Set while the apply's Job is replaced: Requested by the operator, then Confirmed by the attestor, which releases no pod of that Job.")
+    public RequeueState requeue;
+
     @Size(max = 16)
     @JsonPropertyDescription("Conditions that follow kstatus.")
     public List<Condition> conditions;

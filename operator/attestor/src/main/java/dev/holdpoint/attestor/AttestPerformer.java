@@ -5,6 +5,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.RequeueState;
 import dev.holdpoint.api.StopStatus;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.Ballot;
@@ -54,6 +55,7 @@ final class AttestPerformer {
             case AttestStep.AwaitLine wait -> Outcome.DONE;
             case AttestStep.MarkOverruled mark -> Outcome.status(s -> s.phase = Phase.Planning);
             case AttestStep.Alarm alarm -> Outcome.alarm(alarm.what());
+            case AttestStep.ConfirmRequeue confirm -> Outcome.status(s -> s.requeue = RequeueState.Confirmed);
             case AttestStep.MarkStopping mark -> Outcome.status(s -> s.stop = stopStatus(seen));
             case AttestStep.DropGrant drop -> {
                 ports.grants().drop(uid(seen));

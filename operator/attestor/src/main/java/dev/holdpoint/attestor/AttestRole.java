@@ -232,6 +232,7 @@ final class AttestRole implements Role {
                     case ApplyRun.Leaving leaving -> true;
                     case ApplyRun.Gone gone -> true;
                     case ApplyRun.Starting starting -> false;
+                    case ApplyRun.Requeuing requeuing -> false;
                     case ApplyRun.Stuck stuck -> false;
                     case ApplyRun.Started started -> false;
                     case ApplyRun.Idle idle -> false;

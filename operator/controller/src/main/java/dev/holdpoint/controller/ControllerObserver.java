@@ -299,7 +299,7 @@ final class ControllerObserver {
 
     private ApplyRun apply(ChangeContext context, FlowPhase stage, int round) {
         boolean possible = stage == FlowPhase.APPROVED || stage == FlowPhase.APPLYING;
-        return possible ? applies.of(context, stage, round) : new ApplyRun.NotStarted();
+        return possible ? applies.ofOwn(context, stage, round) : new ApplyRun.NotStarted();
     }
 
     private Judgement judgement(ChangeContext context, Preview preview) {

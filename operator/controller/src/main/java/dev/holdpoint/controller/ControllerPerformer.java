@@ -2,6 +2,7 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.RequeueState;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.controller.pullrequest.PullRequestBranch;
 import dev.holdpoint.controller.pullrequest.PullRequestMerge;
@@ -124,10 +125,12 @@ final class ControllerPerformer {
                 });
             }
             case Step.StartApply apply -> missingInput(RunKind.APPLY, seen).orElseGet(() -> startApply(seen));
+            case Step.RequestRequeue request -> Outcome.status(s -> s.requeue = RequeueState.Requested);
             case Step.RequeueApply requeue -> {
-                runs.discardQueuedApply(context(seen).uid());
+                runs.discardApply(context(seen).uid(), any -> true);
                 yield Outcome.DONE;
             }
+            case Step.EndRequeue end -> Outcome.status(s -> s.requeue = null);
             case Step.Merge merge -> merge(context(seen));
             case Step.CleanUp clean -> cleanUp(context(seen));
             case Step.End end -> end(end, seen.split());

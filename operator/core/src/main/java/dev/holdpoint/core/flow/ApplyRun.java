@@ -14,12 +14,10 @@ public sealed interface ApplyRun {
      * @param podUid its pod; empty while there is none
      * @param why what it waits for; empty when nobody said
      * @param until when it is given up
-     * @param inherited whether another process created the Job
      */
-    record Starting(String podUid, String why, Instant until, Placement placement, boolean inherited)
-            implements ApplyRun {
+    record Starting(String podUid, String why, Instant until, Placement placement) implements ApplyRun {
         public Starting(String podUid, String why, Instant until) {
-            this(podUid, why, until, Placement.ON_NODE, false);
+            this(podUid, why, until, Placement.ON_NODE);
         }
 
         boolean lacksRoom() {
@@ -29,6 +27,21 @@ public sealed interface ApplyRun {
         /** Only a pod with a node is released, so that decisions which arrive during its wait still count. */
         public boolean hasNode() {
             return !podUid.isEmpty() && placement == Placement.ON_NODE;
+        }
+    }
+
+    /**
+     * The ledger names no pod for the order, and the order gets another Job. The attestor could be releasing the old pod at any moment,
+     * so the operator deletes the Job only after the attestor has confirmed that it will not.
+     */
+    record Requeuing(Stage stage) implements ApplyRun {
+        public enum Stage {
+            /** An earlier process of the operator created the Job, so its pod cannot get its files. Only the operator knows this. */
+            DUE,
+            REQUESTED,
+            CONFIRMED,
+            /** The old Job is gone. */
+            REMOVED
         }
     }
 

@@ -38,6 +38,9 @@ public sealed interface AttestStep {
     /** Push order and pod to the ledger: only that pod may claim. */
     record PushIntent(long order, String podUid) implements Append {}
 
+    /** Promise the operator to release no pod of the apply Job, so that it can be replaced. */
+    record ConfirmRequeue() implements AttestStep {}
+
     /** Append a person's request to stop the apply, or to kill its engine. */
     record RecordStop() implements Append {}
 

@@ -233,6 +233,7 @@ public final class Flow {
     private static FlowDecision<Step> approved(ControllerSnapshot seen) {
         return switch (seen.apply()) {
             case ApplyRun.Starting starting -> starting(seen, starting);
+            case ApplyRun.Requeuing(var stage) -> requeue(stage);
             case ApplyRun.Stuck stuck ->
                 decision(
                         new Step.Wait(),
@@ -267,16 +268,23 @@ public final class Flow {
         };
     }
 
-    /**
-     * A pod would fail if it started after its apply window, or after a restart of the operator from which it gets its files. While it
-     * waits for room the ledger does not name it, so another pod can take its place.
-     */
+    /** A pod would fail if it started after its apply window. While it waits for room, another pod can take its place. */
     private static FlowDecision<Step> starting(ControllerSnapshot seen, ApplyRun.Starting run) {
         boolean closed =
                 seen.lane() instanceof QueuePosition.Busy busy && busy.cause().reason() == WaitReason.WINDOW;
-        return run.lacksRoom() && (closed || run.inherited())
-                ? decision(new Step.RequeueApply(), "approved; the apply is queued again", Actor.HOLDPOINT)
+        return run.lacksRoom() && closed
+                ? requeue(ApplyRun.Requeuing.Stage.DUE)
                 : decision(new Step.Wait(), "starting the apply pod", Actor.HOLDPOINT);
+    }
+
+    private static FlowDecision<Step> requeue(ApplyRun.Requeuing.Stage stage) {
+        Step step = switch (stage) {
+            case DUE -> new Step.RequestRequeue();
+            case REQUESTED -> new Step.Wait();
+            case CONFIRMED -> new Step.RequeueApply();
+            case REMOVED -> new Step.EndRequeue();
+        };
+        return decision(step, OrderFlow.REQUEUED, Actor.HOLDPOINT);
     }
 
     private static FlowDecision<Step> apply(ControllerSnapshot seen) {

@@ -9,6 +9,8 @@ import java.util.Optional;
 
 /** The attestor's steps for a numbered order, from naming its pod until its lock is released. */
 final class OrderFlow {
+    static final String REQUEUED = "approved; the apply is queued again";
+
     private OrderFlow() {}
 
     static FlowDecision<AttestStep> approved(AttestSnapshot seen) {
@@ -83,6 +85,10 @@ final class OrderFlow {
             case ApplyRun.Unreachable unreachable -> unreachable(unreachable);
             case ApplyRun.NotStarted not -> waits("approved; waiting for the apply run", Actor.HOLDPOINT);
             case ApplyRun.Starting starting -> starting(seen, order, starting);
+            case ApplyRun.Requeuing(var stage) ->
+                stage == ApplyRun.Requeuing.Stage.REQUESTED
+                        ? decision(new AttestStep.ConfirmRequeue(), REQUEUED, Actor.HOLDPOINT)
+                        : waits(REQUEUED, Actor.HOLDPOINT);
             case ApplyRun.Stuck stuck -> stuck(stuck);
             case ApplyRun.Started started -> intent(seen, order, started.podUid());
             case ApplyRun.Idle idle -> idle(seen, order, idle);
@@ -287,6 +293,7 @@ final class OrderFlow {
                                 Actor.HOLDPOINT));
             case ApplyRun.NotStarted not -> granted(seen, waits("the apply run holds the lock", Actor.HOLDPOINT));
             case ApplyRun.Starting starting -> granted(seen, waits("the apply run holds the lock", Actor.HOLDPOINT));
+            case ApplyRun.Requeuing requeuing -> granted(seen, waits("the apply run holds the lock", Actor.HOLDPOINT));
             case ApplyRun.Idle idle -> granted(seen, waits("the apply run holds the lock", Actor.HOLDPOINT));
             case ApplyRun.Stuck stuck -> granted(seen, waits("the apply run holds the lock", Actor.HOLDPOINT));
         };

@@ -38,7 +38,9 @@ public enum QueueNeed {
             case Step.AwaitGroup wait -> LEAVE;
             case Step.AwaitPullRequest wait -> LEAVE;
             case Step.StartApply apply -> LEAVE;
+            case Step.RequestRequeue request -> LEAVE;
             case Step.RequeueApply requeue -> LEAVE;
+            case Step.EndRequeue end -> LEAVE;
             case Step.Merge merge -> LEAVE;
             case Step.CleanUp clean -> LEAVE;
             case Step.End end -> LEAVE;

@@ -49,8 +49,14 @@ public sealed interface Step {
     /** Start the apply Job of the approved order. */
     record StartApply() implements Step {}
 
-    /** Remove an apply Job whose pod has no node. The order stays, and gets another Job. */
+    /** Ask the attestor to release no pod of the apply Job. See {@link ApplyRun.Requeuing}. */
+    record RequestRequeue() implements Step {}
+
+    /** Remove the apply Job that the attestor has given up. The order stays, and gets another Job. */
     record RequeueApply() implements Step {}
+
+    /** Let the attestor release the pod of the next Job. */
+    record EndRequeue() implements Step {}
 
     /** Merge the edits to the base branch. */
     record Merge() implements Step {}

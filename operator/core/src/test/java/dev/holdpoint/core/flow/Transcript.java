@@ -257,12 +257,8 @@ final class Transcript {
                 yield new ApplyRun.Starting(words[0], words[1], Instant.parse(words[2]));
             }
             case "no-room" ->
-                new ApplyRun.Starting(
-                        "pod-1",
-                        "Insufficient memory",
-                        Instant.MAX,
-                        ApplyRun.Placement.NO_ROOM,
-                        rest.equals("inherited"));
+                new ApplyRun.Starting("pod-1", "Insufficient memory", Instant.MAX, ApplyRun.Placement.NO_ROOM);
+            case "requeuing" -> new ApplyRun.Requeuing(ApplyRun.Requeuing.Stage.valueOf(rest));
             case "stuck" -> {
                 String[] words = rest.split(":", 2);
                 yield new ApplyRun.Stuck(words[0], words[1]);

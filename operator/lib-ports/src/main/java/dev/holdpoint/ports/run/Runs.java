@@ -56,12 +56,6 @@ public interface Runs {
                 changeUid, run -> run.ended().isPresent() || run.unstarted().isPresent());
     }
 
-    /** Removes an apply run only while its pod waits for room. The ledger may name a pod as soon as it has a node. */
-    default void discardQueuedApply(String changeUid) {
-        discardApply(
-                changeUid, run -> run.unplaced().filter(Unstarted::lacksRoom).isPresent());
-    }
-
     /** Reads a change's apply runs again, and removes those that meet the condition. */
     void discardApply(String changeUid, Predicate<Observation> still);
 

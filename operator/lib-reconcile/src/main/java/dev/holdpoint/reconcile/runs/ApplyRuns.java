@@ -2,9 +2,11 @@ package dev.holdpoint.reconcile.runs;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LockStatus;
+import dev.holdpoint.api.RequeueState;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.ApplyRun.Gone.Claim;
+import dev.holdpoint.core.flow.ApplyRun.Requeuing.Stage;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.Runs;
@@ -55,12 +57,27 @@ public final class ApplyRuns {
 
     /** How the apply of this round stands. */
     public ApplyRun of(ChangeContext context, FlowPhase stage, int round) {
+        return of(context, stage, round, false);
+    }
+
+    /** The same for the operator, which also knows whether an earlier process of its own created the Job. */
+    public ApplyRun ofOwn(ChangeContext context, FlowPhase stage, int round) {
+        return of(context, stage, round, true);
+    }
+
+    private ApplyRun of(ChangeContext context, FlowPhase stage, int round, boolean own) {
         StackTimes times = StackTimes.of(context.settings().stack().getSpec());
         Optional<Runs.Observation> observation = runs.find(RunKind.APPLY, RunRoles.OPERATOR, context.uid(), round);
         Optional<LockStatus> lock = lock(context);
         Optional<Long> order = context.history().order(context.uid(), round, planDigest(context));
         Optional<String> intent = order.flatMap(o -> context.history().intent(context.stack(), o));
         Claim claim = claim(context, lock, order, intent.isPresent() && observation.isEmpty());
+        Optional<Stage> requeue = stage == FlowPhase.APPROVED && intent.isEmpty() && claim == Claim.NONE
+                ? requeue(context.change().getStatus().requeue, observation, own)
+                : Optional.empty();
+        if (requeue.isPresent()) {
+            return new ApplyRun.Requeuing(requeue.get());
+        }
         Optional<String> pod =
                 lock.map(l -> l.holder).or(() -> intent).or(() -> observation.flatMap(Runs.Observation::podUid));
         if (pod.isEmpty()) {
@@ -84,6 +101,16 @@ public final class ApplyRuns {
                 .filter(unstarted -> lock.isEmpty())
                 .map(unstarted -> starting(pod.get(), observation.get(), times))
                 .orElseGet(() -> working(pod.get(), observation.get(), lock, times));
+    }
+
+    private static Optional<Stage> requeue(RequeueState state, Optional<Runs.Observation> job, boolean own) {
+        if (state == null) {
+            return job.filter(it -> own && !it.ours().contains(it.job())).map(any -> Stage.DUE);
+        }
+        if (job.isEmpty()) {
+            return Optional.of(Stage.REMOVED);
+        }
+        return Optional.of(state == RequeueState.Confirmed ? Stage.CONFIRMED : Stage.REQUESTED);
     }
 
     /** When the last unfinished apply run of these changes got its node, or now if one waits for room. */
@@ -147,20 +174,15 @@ public final class ApplyRuns {
         Instant until = observation.made().plus(times.start());
         String why = observation.unstarted().map(Runs.Unstarted::why).orElse("");
         boolean inTime = clock.instant().isBefore(until);
-        boolean inherited = !observation.ours().contains(observation.job());
         if (lacksRoom(observation)) {
             return new ApplyRun.Starting(
-                    pod,
-                    why,
-                    until,
-                    inTime ? ApplyRun.Placement.NO_ROOM : ApplyRun.Placement.LONG_WITHOUT_ROOM,
-                    inherited);
+                    pod, why, until, inTime ? ApplyRun.Placement.NO_ROOM : ApplyRun.Placement.LONG_WITHOUT_ROOM);
         }
         ApplyRun.Placement placement =
                 observation.unplaced().isPresent() ? ApplyRun.Placement.NO_NODE : ApplyRun.Placement.ON_NODE;
         boolean denied = observation.unstarted().filter(Runs.Unstarted::denied).isPresent();
         return inTime
-                ? new ApplyRun.Starting(pod, why, until, denied ? ApplyRun.Placement.DENIED : placement, inherited)
+                ? new ApplyRun.Starting(pod, why, until, denied ? ApplyRun.Placement.DENIED : placement)
                 : new ApplyRun.Stuck(pod, why);
     }
 

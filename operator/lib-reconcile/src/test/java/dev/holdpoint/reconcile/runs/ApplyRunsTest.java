@@ -6,6 +6,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.api.RequeueState;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.ApplyRun.Gone.Claim;
 import dev.holdpoint.core.flow.FlowPhase;
@@ -18,6 +19,7 @@ import dev.holdpoint.testing.MovingClock;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -129,6 +131,17 @@ class ApplyRunsTest {
         world.runs.sights.clear();
 
         assertThat(later()).isEqualTo(new ApplyRun.Gone(POD, Claim.FORGOTTEN));
+    }
+
+    @Test
+    void a_pod_that_the_ledger_names_is_not_replaced_whatever_the_status_says() {
+        world.runs.pods.add(POD);
+        world.runs.sights.put(RunKind.APPLY, endedJob().startedHere(List.of()));
+
+        for (RequeueState state : Arrays.asList(null, RequeueState.Requested, RequeueState.Confirmed)) {
+            change.getStatus().requeue = state;
+            assertThat(runs.ofOwn(world.context(change), FlowPhase.APPROVED, 1)).isEqualTo(new ApplyRun.Finished(POD));
+        }
     }
 
     @Test

@@ -119,7 +119,9 @@ record ControllerModel(World world, Change change) {
                 change.queued = false;
                 change.phase = FlowPhase.AWAITING_APPROVAL;
             }
+            case Step.RequestRequeue requeue -> throw new AssertionError("the model's pods always have room");
             case Step.RequeueApply requeue -> throw new AssertionError("the model's pods always have room");
+            case Step.EndRequeue requeue -> throw new AssertionError("the model's pods always have room");
             case Step.StartApply start -> change.round.pod = Change.Pod.STARTED;
             case Step.Merge merge -> {
                 return merge();
