@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdpoint-lib-aws</artifactId>
-  <description>State copies in S3, and recovery points of AWS resources.</description>
+  <description>State copies and backends in S3, and recovery points of AWS resources.</description>
   <dependencies>
     <dependency>
       <groupId>dev.holdpoint</groupId>

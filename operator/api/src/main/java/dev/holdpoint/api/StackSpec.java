@@ -200,6 +200,10 @@ public final class StackSpec {
             "Makes the stack only plan, against the state in this backend. Reviews are advice, and nothing is approved, applied or merged.")
     public ObserveSpec observe;
 
+    @JsonPropertyDescription(
+            "The team's S3 backend. The attestor writes each final state to it and keeps its lock. With observe, it writes the last state and unlocks.")
+    public BackendSpec backend;
+
     @JsonPropertyDescription("Allows drafts: changes that are planned without calling reviewers.")
     public DraftsSpec drafts;
 

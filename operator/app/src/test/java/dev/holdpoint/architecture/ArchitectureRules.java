@@ -25,7 +25,18 @@ import java.util.stream.Stream;
 final class ArchitectureRules {
     /** Left to right as data flows; imports point left. */
     private static final List<String> STAGES = List.of(
-            "text", "digest", "intake", "change", "scan", "plan", "verdict", "approval", "apply", "ledger", "flow");
+            "text",
+            "digest",
+            "intake",
+            "change",
+            "scan",
+            "plan",
+            "verdict",
+            "approval",
+            "apply",
+            "backend",
+            "ledger",
+            "flow");
 
     /** The same inside the verdict; the empty name is the package {@code verdict} itself. */
     private static final List<String> VERDICT = List.of(

@@ -2,6 +2,7 @@ package dev.holdpoint.aws.copies;
 
 import dev.holdpoint.api.StateCopiesSpec;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.backend.S3Backend;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -12,13 +13,17 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.Optional;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
+import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
@@ -27,35 +32,66 @@ public final class BucketClient {
     private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final Duration SILENCE = Duration.ofSeconds(30);
     private static final Duration CALL = Duration.ofMinutes(5);
+    private static final String BACKEND_CA = "spec.backend.caBundle of the stack";
 
     private BucketClient() {}
 
     public static S3Client of(StateCopiesSpec spec, BucketLogin login) {
-        UrlConnectionHttpClient.Builder http =
-                UrlConnectionHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(SILENCE);
-        if (spec.caBundle != null) {
-            TrustManager[] trust = trust(spec.caBundle);
-            http.tlsTrustManagersProvider(() -> trust);
-        }
-        // Many S3-compatible stores reject the SDK's trailing checksums. Each upload has a Content-MD5 instead.
-        S3ClientBuilder builder = S3Client.builder()
-                .httpClientBuilder(http)
-                .region(Region.of(spec.region))
-                .credentialsProvider(login.provider())
+        return s3(
+                        spec.region,
+                        http(Optional.ofNullable(spec.caBundle), "spec.stateCopies.caBundle of the ChangeRepository"),
+                        login,
+                        Optional.ofNullable(spec.endpoint).map(URI::create))
+                .forcePathStyle(spec.endpoint != null)
+                .build();
+    }
+
+    public static S3Client of(S3Backend backend, BucketLogin login) {
+        return s3(backend.region(), http(backend.caBundle(), BACKEND_CA), login, backend.endpoint())
+                .forcePathStyle(backend.pathStyle())
+                .build();
+    }
+
+    /** The client of a backend's lock table. */
+    public static DynamoDbClient table(S3Backend backend, BucketLogin login) {
+        return configured(
+                        DynamoDbClient.builder(),
+                        backend.region(),
+                        http(backend.caBundle(), BACKEND_CA),
+                        login,
+                        backend.tableEndpoint())
+                .build();
+    }
+
+    /** Many S3-compatible stores reject the SDK's trailing checksums. Each upload has a Content-MD5 instead. */
+    private static S3ClientBuilder s3(
+            String region, UrlConnectionHttpClient.Builder http, BucketLogin login, Optional<URI> endpoint) {
+        return configured(S3Client.builder(), region, http, login, endpoint)
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
+    }
+
+    private static <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> B configured(
+            B builder, String region, UrlConnectionHttpClient.Builder http, BucketLogin login, Optional<URI> endpoint) {
+        endpoint.ifPresent(builder::endpointOverride);
+        return builder.httpClientBuilder(http)
+                .region(Region.of(region))
+                .credentialsProvider(login.provider())
                 .overrideConfiguration(it -> it.apiCallTimeout(CALL)
                         .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                 .maxAttempts(2)
                                 .build()));
-        if (spec.endpoint != null) {
-            builder.endpointOverride(URI.create(spec.endpoint)).forcePathStyle(true);
-        }
-        return builder.build();
     }
 
-    private static TrustManager[] trust(String pem) {
+    private static UrlConnectionHttpClient.Builder http(Optional<String> caBundle, String field) {
+        UrlConnectionHttpClient.Builder http =
+                UrlConnectionHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(SILENCE);
+        caBundle.map(pem -> trust(pem, field)).ifPresent(trust -> http.tlsTrustManagersProvider(() -> trust));
+        return http;
+    }
+
+    private static TrustManager[] trust(String pem, String field) {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
@@ -70,8 +106,7 @@ public final class BucketClient {
             factory.init(store);
             return factory.getTrustManagers();
         } catch (GeneralSecurityException | IOException e) {
-            throw new Stalled(
-                    "spec.stateCopies.caBundle of the ChangeRepository has no readable certificate; give it in PEM", e);
+            throw new Stalled(field + " has no readable certificate; give it in PEM", e);
         }
     }
 }

@@ -1,38 +1,27 @@
 package dev.holdpoint.aws.copies;
 
+import static dev.holdpoint.aws.copies.BucketCalls.code;
+import static dev.holdpoint.aws.copies.BucketCalls.unlessMissing;
+
 import dev.holdpoint.api.ObjectLockMode;
 import dev.holdpoint.api.StateCopiesSpec;
-import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.copies.CopyStore;
-import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
-import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ObjectLockConfiguration;
 import software.amazon.awssdk.services.s3.model.ObjectLockEnabled;
-import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** The {@link CopyStore} in an S3-compatible bucket. It makes no request that deletes an object or changes a lock. */
 public final class S3CopyStore implements CopyStore, AutoCloseable {
     private static final String DOCS = " (docs/operate/disaster-recovery.md)";
     private static final String IF_ENCRYPTED = " if the bucket has a KMS key";
-    private static final int NOT_FOUND = 404;
-    private static final Set<String> RETRIED =
-            Set.of("RequestTimeout", "BadDigest", "IncompleteBody", "OperationAborted");
 
     private final S3Client s3;
     private final String bucket;
@@ -71,13 +60,10 @@ public final class S3CopyStore implements CopyStore, AutoCloseable {
                 () -> s3.putObject(
                                 it -> it.bucket(bucket)
                                         .key(prefix + key)
-                                        .contentMD5(md5(bytes))
+                                        .contentMD5(BucketCalls.contentMd5(bytes))
                                         .objectLockMode(mode)
                                         .objectLockRetainUntilDate(lockedUntil),
-                                RequestBody.fromContentProvider(
-                                        () -> new ByteArrayInputStream(bytes),
-                                        bytes.length,
-                                        "application/octet-stream"))
+                                BucketCalls.body(bytes, "application/octet-stream"))
                         .versionId());
         if (version == null || version.equals("null")) {
             throw new Stalled("the bucket " + bucket + " keeps no versions; name a bucket with object lock" + DOCS);
@@ -124,71 +110,15 @@ public final class S3CopyStore implements CopyStore, AutoCloseable {
         s3.close();
     }
 
-    private static <T> Optional<T> unlessMissing(Supplier<T> call) {
-        try {
-            return Optional.ofNullable(call.get());
-        } catch (S3Exception e) {
-            if (e.statusCode() == NOT_FOUND && !code(e).equals("NoSuchBucket")) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-    }
-
-    /** Messages leave out request IDs, so that a lasting failure does not rewrite a status on every attempt. */
     private <T> T request(String permission, Supplier<T> call) {
-        try {
-            return call.get();
-        } catch (AwsServiceException e) {
-            String code = code(e);
-            String answer = "HTTP " + e.statusCode() + (code.isEmpty() ? "" : " " + code);
-            if (e.statusCode() >= 500 || e.isThrottlingException() || RETRIED.contains(code)) {
-                throw new Unavailable(location() + " is unavailable: " + answer, e);
-            }
-            throw new Stalled(location() + " answered " + answer + "; " + remedy(e, permission) + DOCS, e);
-        } catch (SdkException | UncheckedIOException e) {
-            throw new Unavailable(location() + " cannot be reached: " + cause(e), e);
-        }
+        return BucketCalls.request(location(), e -> remedy(e, permission) + DOCS, call);
     }
 
     private static String remedy(AwsServiceException e, String permission) {
-        if (!(e instanceof S3Exception)) {
-            return "check the trust policy of the AWS role";
-        }
-        if (code(e).startsWith("KMS.")) {
-            return "check that the bucket's KMS key exists and is enabled";
-        }
-        return switch (code(e)) {
-            case "NoSuchBucket" -> "create the bucket with object lock, or correct spec.stateCopies.bucket";
-            case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken" -> "correct the access key";
-            case "RequestTimeTooSkewed" -> "correct this machine's clock";
-            default ->
-                e.statusCode() == 403
-                        ? "allow " + permission
-                        : "check the region and endpoint in spec.stateCopies, and that the bucket has object lock";
-        };
-    }
-
-    private static String code(AwsServiceException e) {
-        return e.awsErrorDetails() == null || e.awsErrorDetails().errorCode() == null
-                ? ""
-                : Excerpt.of(e.awsErrorDetails().errorCode(), 64);
-    }
-
-    private static String cause(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return Excerpt.of(root.getClass().getSimpleName() + ": " + root.getMessage(), 300);
-    }
-
-    private static String md5(byte[] bytes) {
-        try {
-            return Base64.getEncoder()
-                    .encodeToString(MessageDigest.getInstance("MD5").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java platform lacks MD5, which S3 requires for a locked object", e);
-        }
+        return code(e).equals("NoSuchBucket")
+                ? "create the bucket with object lock, or correct spec.stateCopies.bucket"
+                : BucketCalls.remedy(e, permission)
+                        .orElse(
+                                "check the region and endpoint in spec.stateCopies, and that the bucket has object lock");
     }
 }

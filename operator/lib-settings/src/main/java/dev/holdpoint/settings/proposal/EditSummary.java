@@ -56,7 +56,13 @@ public record EditSummary(List<String> changes, List<String> looser) {
             "the credentials and data that runs get",
                     List.of("cloud", "secrets", "remoteStates", "upstreams", "observe"),
             "who can read values",
-                    List.of("outputReaders", "outputConsumers", "publishPlanJson", "publishInventory", "encodedValues"),
+                    List.of(
+                            "outputReaders",
+                            "outputConsumers",
+                            "publishPlanJson",
+                            "publishInventory",
+                            "encodedValues",
+                            "backend"),
             "the files that changes may edit", List.of("path", "movedFrom", "sharedPaths"),
             "what counts as a backup, or how long old states are kept", List.of("recoveryPoints", "stateRetention")));
 
