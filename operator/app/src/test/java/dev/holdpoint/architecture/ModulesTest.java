@@ -80,6 +80,22 @@ class ModulesTest {
                         assertThat(guide).contains("| `" + source.getParent().getFileName() + "` |"));
     }
 
+    /** A comparison with one forge still compiles when another is added, and gives it an answer that nobody chose. */
+    @Test
+    void only_the_detection_of_a_forge_names_one_outside_a_switch() throws IOException {
+        Pattern constant = Pattern.compile("\\bForgeType\\.[A-Z]");
+        List<String> naming = new ArrayList<>();
+        for (Path module : ProjectFolders.inEachModule("src/main/java")) {
+            for (Path file : sources(module)) {
+                if (constant.matcher(Files.readString(file)).find()) {
+                    naming.add(file.getFileName().toString().replace(".java", ""));
+                }
+            }
+        }
+
+        assertThat(naming).as("all other classes must ask ForgeProfile").containsOnly("ForgeProbe", "ForgeSite");
+    }
+
     @Test
     void only_one_class_spells_the_names_of_refs() throws IOException {
         List<String> spelling = new ArrayList<>();

@@ -2,7 +2,6 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.BranchWaitStatus;
 import dev.holdpoint.api.ChangeStatus;
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
@@ -11,6 +10,7 @@ import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import dev.holdpoint.ports.forge.Forge.UnmetRule.Kind;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import dev.holdpoint.reconcile.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,10 +68,9 @@ record BranchWait(Optional<String> head, List<UnmetRule> unmet) {
                 .with(status -> status.branchWait = wait.orElse(null)));
     }
 
-    /** GitLab's only button rebases, which counts as a push of edits. */
     private static String howToUpdate(RepositorySpec repository) {
         String merge = "run `git pull && git merge origin/" + repository.baseBranch + " && git push` on it";
-        return repository.forge.type == ForgeType.GitLab
+        return ForgeProfile.of(repository.forge.type).updatesByRebase()
                 ? merge + ", and do not select Rebase, which voids the approvals"
                 : "select Update branch on the pull request, or " + merge;
     }

@@ -1,9 +1,9 @@
 package dev.holdpoint.forge;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -23,18 +23,18 @@ public record ForgeAddress(String root, String owner, String name) {
     private static final Pattern PAGE = Pattern.compile(HOST + "(" + PREFIX + "*)/([-\\w.]+)" + NAME);
 
     /** Groups nest, so the URL alone does not show where the path of GitLab itself ends. Two slashes mark that. */
-    private static final Pattern GITLAB_PAGE =
+    private static final Pattern NESTED_PAGE =
             Pattern.compile(HOST + "(?:(" + PREFIX + "+)/)?/([\\w.][-\\w.]*(?:/[\\w.][-\\w.]*)*)" + NAME);
 
     /** @throws Stalled if the settings name no web page of a repository */
     public static ForgeAddress of(ChangeRepository repository) {
         RepositorySpec spec = repository.getSpec();
-        boolean gitLab = spec.forge.type == ForgeType.GitLab;
-        Matcher page = (gitLab ? GITLAB_PAGE : PAGE).matcher(spec.forge.url == null ? spec.url : spec.forge.url);
+        boolean nested = ForgeProfile.of(spec.forge.type).nestsGroups();
+        Matcher page = (nested ? NESTED_PAGE : PAGE).matcher(spec.forge.url == null ? spec.url : spec.forge.url);
         if (!page.matches()) {
             throw new Stalled("ChangeRepository " + repository.getMetadata().getName() + ": "
                     + (spec.forge.url == null ? "spec.url" : "spec.forge.url") + " is not of the form "
-                    + (gitLab ? "https://HOST/GROUP/NAME or https://HOST/PATH//GROUP/NAME" : "https://HOST/OWNER/NAME")
+                    + (nested ? "https://HOST/GROUP/NAME or https://HOST/PATH//GROUP/NAME" : "https://HOST/OWNER/NAME")
                     + "; set spec.forge.url to the repository's web page and sign it");
         }
         String host = page.group(1).toLowerCase(Locale.ROOT).replaceFirst(":443$", "");

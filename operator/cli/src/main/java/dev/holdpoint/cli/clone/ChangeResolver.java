@@ -7,6 +7,7 @@ import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.text.NameList;
 import dev.holdpoint.kubernetes.Namespaces;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -147,22 +148,18 @@ public record ChangeResolver(Clone local, String remote, Consumer<String> notes)
 
     /** The commit of each ref of Holdpoint and of this pull request. */
     private Map<String, String> refs(PullRequestName pull) {
+        List<String> words =
+                new ArrayList<>(List.of("ls-remote", "-q", remote, RefNames.OWN_BRANCHES + "*", RefNames.HELD + "*"));
+        words.addAll(heads(pull));
         return local.git()
-                .run(
-                        "ls-remote",
-                        "-q",
-                        remote,
-                        RefNames.OWN_BRANCHES + "*",
-                        RefNames.HELD + "*",
-                        heads(pull).getFirst(),
-                        heads(pull).getLast())
+                .run(words.toArray(String[]::new))
                 .lines()
                 .map(line -> line.split("\t", 2))
                 .collect(Collectors.toMap(line -> line[1], line -> line[0]));
     }
 
     private static List<String> heads(PullRequestName pull) {
-        return List.of("refs/pull/" + pull.number() + "/head", "refs/merge-requests/" + pull.number() + "/head");
+        return ForgeProfile.allPullRequestRefs(String.valueOf(pull.number()));
     }
 
     /** The changes in the ledger whose names start like this pull request's, or are its number. */

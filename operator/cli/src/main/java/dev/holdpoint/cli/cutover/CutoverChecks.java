@@ -2,7 +2,6 @@ package dev.holdpoint.cli.cutover;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeAuditStatus;
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.ClusterObjects;
@@ -13,6 +12,7 @@ import dev.holdpoint.cli.doctor.ForgeFindings;
 import dev.holdpoint.cli.doctor.StackFindings;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.ports.forge.ForgeAudit;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import dev.holdpoint.review.text.Sentences;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -115,7 +115,7 @@ record CutoverChecks(ClusterStack cluster, StackFile file, String engine, Clock 
     private Optional<Finding> requiredChecks() {
         ChangeRepository repository = cluster.repository();
         RepositorySpec spec = repository.getSpec();
-        if (spec.forge != null && spec.forge.type == ForgeType.GitLab) {
+        if (spec.forge != null && ForgeProfile.of(spec.forge.type).requiresWholePipeline()) {
             return Optional.of(Finding.warning(
                     "with Pipelines must succeed, an approved change waits for a pipeline of your own",
                     "when you remove the Terraform jobs, keep one job that runs for every merge request"));

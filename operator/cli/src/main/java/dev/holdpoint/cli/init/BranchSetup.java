@@ -12,6 +12,7 @@ import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.forge.ForgeAudit;
 import dev.holdpoint.ports.forge.ForgeAudit.BaseRules;
 import dev.holdpoint.ports.forge.ForgeAudit.Problem;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,20 +47,17 @@ record BranchSetup(
         };
         List<BranchRequirement> declared =
                 context.options().requires.stream().distinct().toList();
-        if (declared.isEmpty() && hidesRules(site.type())) {
+        if (declared.isEmpty() && site.profile().hidesBranchRules()) {
             declared = Stream.of(BranchRequirement.values())
                     .filter(rule -> context.yesOrNo(
                             "Does the protection of " + branch + " have \"" + label(rule) + "\"?", false))
                     .toList();
         }
-        return new BranchSetup(
-                site.type(),
-                branch,
-                shown,
-                declared,
-                site.type() == ForgeType.GitHub
-                        ? gitHub(site, users.attestor()).unreadableChecks(branch, repository.forge)
-                        : Optional.empty());
+        Optional<Problem> unreadable = switch (site.type()) {
+            case GitHub -> gitHub(site, users.attestor()).unreadableChecks(branch, repository.forge);
+            case Gitea, Forgejo, GitLab -> Optional.empty();
+        };
+        return new BranchSetup(site.type(), branch, shown, declared, unreadable);
     }
 
     private static GitHubAudit gitHub(ForgeSite site, GitUser user) {
@@ -68,10 +66,6 @@ record BranchSetup(
                 () -> new GitHubCredential.Token(user.token()),
                 site.caBundle().map(Trust::context),
                 Clock.systemUTC());
-    }
-
-    private static boolean hidesRules(ForgeType forge) {
-        return forge == ForgeType.Gitea || forge == ForgeType.Forgejo;
     }
 
     private static String label(BranchRequirement rule) {
@@ -106,7 +100,7 @@ record BranchSetup(
                     "",
                     "checked by Holdpoint itself: "
                             + declared.stream().map(BranchRequirement::name).collect(Collectors.joining(", ")));
-        } else if (hidesRules(forge)) {
+        } else if (ForgeProfile.of(forge).hidesBranchRules()) {
             context.row(
                     "",
                     forge + " hides whether it requires up-to-date branches or signed commits; if so, pass --requires");
@@ -125,22 +119,13 @@ record BranchSetup(
                     + branch + " requires: " + String.join(", ", shown.requiredChecks()) + ".");
         }
         if (needsSignatures()) {
+            Optional<String> email = Optional.ofNullable(repository.commits).map(commits -> commits.operatorEmail);
             steps.add(branch
                     + " requires signed commits, so nothing is applied until the forge has the operator's public key. "
-                    + keyPlace(repository) + " (docs/install/forges.md#signed-commits). The key: "
+                    + ForgeProfile.of(forge).signingKeyAdvice(email)
+                    + " (docs/install/forges.md#signed-commits). The key: "
                     + repository.operatorKey);
         }
         return steps;
-    }
-
-    private String keyPlace(RepositorySpec repository) {
-        if (hidesRules(forge)) {
-            return "Add it to the operator's account and verify it there"
-                    + (forge == ForgeType.Gitea ? ", or to the server's TRUSTED_SSH_KEYS" : "")
-                    + ". The server must also sign the operator's merges";
-        }
-        return repository.commits == null
-                ? "Add it as a signing key to a machine account, and put that account's address into the repository's spec.commits.operatorEmail"
-                : "Add it as a signing key to the account of " + repository.commits.operatorEmail;
     }
 }

@@ -12,7 +12,9 @@ import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.forge.setup.ForgeProbe;
 import dev.holdpoint.git.Trust;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,10 +48,9 @@ record ForgeSite(RepositoryUrl url, ForgeType type, Optional<String> caBundle, F
                 .or(() -> ForgeProbe.type(url.host(), caBundle.map(Trust::context)))
                 .orElseGet(() -> context.value(
                         null,
-                        "Forge (Gitea, Forgejo, GitHub or GitLab)",
+                        "Forge (" + typeNames() + ")",
                         Optional.empty(),
-                        "cannot tell which forge runs at " + url.host()
-                                + "; pass --forge Gitea, Forgejo, GitHub or GitLab",
+                        "cannot tell which forge runs at " + url.host() + "; pass --forge " + typeNames(),
                         ForgeSite::type));
         return at(url, type, caBundle);
     }
@@ -70,7 +71,12 @@ record ForgeSite(RepositoryUrl url, ForgeType type, Optional<String> caBundle, F
         return Stream.of(ForgeType.values())
                 .filter(type -> type.name().equalsIgnoreCase(name))
                 .findFirst()
-                .orElseThrow(() -> UserError.badInput("type Gitea, Forgejo, GitHub or GitLab"));
+                .orElseThrow(() -> UserError.badInput("type " + typeNames()));
+    }
+
+    private static String typeNames() {
+        List<String> names = Stream.of(ForgeType.values()).map(ForgeType::name).toList();
+        return String.join(", ", names.subList(0, names.size() - 1)) + " or " + names.getLast();
     }
 
     /** The ChangeRepository's spec without its branch and keys. */
@@ -96,34 +102,7 @@ record ForgeSite(RepositoryUrl url, ForgeType type, Optional<String> caBundle, F
         return new ForgeDirectory(type, address, token, caBundle.map(Trust::context));
     }
 
-    /** Why the forge may hide a repository that exists. */
-    String accessCauses() {
-        return switch (type) {
-            case Gitea, Forgejo ->
-                "Add the account as a collaborator, and check that its token is not limited to public repositories";
-            case GitHub ->
-                "Check that the account has accepted its invitation. A fine-grained token sees only the selected repositories of"
-                        + " its resource owner, and only after the organization has approved it, where that is required. It does not work for an outside"
-                        + " collaborator, or for a collaborator on another person's repository: use a GitHub App (--operator-app) or a classic token there";
-            case GitLab ->
-                "Add the account as a member of the project or its group. A project or group access token works only there";
-        };
-    }
-
-    String readScope() {
-        return switch (type) {
-            case Gitea, Forgejo -> "only the scope read:repository";
-            case GitHub -> "only read access to Contents";
-            case GitLab -> "only the scope read_repository";
-        };
-    }
-
-    /** The rights that the operator's token needs, which also suffice for the attestor. */
-    String scopes() {
-        return switch (type) {
-            case Gitea, Forgejo -> "the scopes write:repository, write:issue and read:user";
-            case GitHub -> "read and write access to Contents, Pull requests and Commit statuses";
-            case GitLab -> "the scopes api and write_repository";
-        };
+    ForgeProfile profile() {
+        return ForgeProfile.of(type);
     }
 }

@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.init;
 
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.forge.github.GitHubApp;
 import dev.holdpoint.forge.setup.ForgeDirectory;
@@ -30,18 +29,19 @@ record GitUser(String token, Optional<ForgeDirectory.Profile> account, Map<Strin
     /** @param writes false for the reader */
     static GitUser ofToken(ForgeSite site, String text, boolean writes) {
         String token = token(text);
-        // GitLab's scope read_repository opens no API, so only the clone can check such a token.
-        if (!writes && site.type() == ForgeType.GitLab) {
+        // Only the clone can check a token that has no access to the API.
+        if (!writes && !site.profile().readScopeOpensApi()) {
             return new GitUser(token, site.directory(token).self(), Map.of(), "");
         }
         ForgeDirectory forge = site.directory(token);
         Optional<ForgeDirectory.Profile> account = forge.self();
         if (writes && account.isEmpty()) {
-            throw UserError.badInputLine(
-                    "the token cannot read its own account on this " + site.type() + "; it needs " + site.scopes());
+            throw UserError.badInputLine("the token cannot read its own account on this " + site.type() + "; it needs "
+                    + site.profile().writeScopes());
         }
         String who = account.map(ForgeDirectory.Profile::login).orElse("the token");
-        ForgeDirectory.Project project = project(site, forge, who, site.accessCauses());
+        ForgeDirectory.Project project =
+                project(site, forge, who, site.profile().accessAdvice());
         if (writes && project.readOnly()) {
             throw UserError.badInputLine(
                     who + " cannot push to " + site.url().page() + "; give that account write access");

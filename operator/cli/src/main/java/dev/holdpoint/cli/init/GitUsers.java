@@ -1,6 +1,5 @@
 package dev.holdpoint.cli.init;
 
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.forge.setup.ForgeDirectory;
@@ -35,11 +34,11 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
                 .or(() -> operators.map(token -> checked(site, token, true)))
                 .orElseGet(() -> {
                     demandPerson(context, site, "operator");
-                    if (site.type() == ForgeType.GitHub) {
+                    if (site.profile().hasGitHubApps()) {
                         context.say(APPS);
                     }
                     context.say("Holdpoint needs the token of a bot account that can push to the repository, with "
-                            + site.scopes() + ".");
+                            + site.profile().writeScopes() + ".");
                     return context.secret(
                             "Operator's token", Optional.empty(), token -> GitUser.ofToken(site, token, true));
                 });
@@ -55,10 +54,11 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
                     if (!context.asks()) {
                         throw UserError.badInputLine(
                                 "apply runs need a second, read-only token; pass --reader-token-file or set $HOLDPOINT_READER_TOKEN. It needs "
-                                        + site.readScope() + ", and may belong to the same bot account.");
+                                        + site.profile().readScope() + ", and may belong to the same bot account.");
                     }
                     return context.secret(
-                            "Read-only token for apply runs, with " + site.readScope(),
+                            "Read-only token for apply runs, with "
+                                    + site.profile().readScope(),
                             Optional.empty(),
                             token -> distinct(GitUser.ofToken(site, token, false), writing, site));
                 });
@@ -67,8 +67,8 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
 
     private static GitUser distinct(GitUser reader, Set<String> writing, ForgeSite site) {
         if (writing.contains(reader.token())) {
-            throw UserError.badInputLine(
-                    "apply runs must not get a token that can push; create a second token with " + site.readScope());
+            throw UserError.badInputLine("apply runs must not get a token that can push; create a second token with "
+                    + site.profile().readScope());
         }
         return reader;
     }
@@ -120,7 +120,7 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
             return Optional.empty();
         }
         String[] parts = value.split("=", 2);
-        if (site.type() != ForgeType.GitHub || parts.length != 2) {
+        if (!site.profile().hasGitHubApps() || parts.length != 2) {
             throw UserError.badInputLine(
                     flag + " is for GitHub, and takes the App ID and the file of its private key, as in 12345=app.pem");
         }
@@ -143,8 +143,11 @@ record GitUsers(GitUser operator, GitUser attestor, GitUser reader) {
         if (!context.asks()) {
             throw UserError.badInputLine("the " + role + " has no forge token; pass --" + role
                     + "-token-file, or one token for both the operator and the attestor with --token-file or $HOLDPOINT_TOKEN."
-                    + (role.equals("operator") ? " Use a bot account that can push, with " + site.scopes() + "." : "")
-                    + (site.type() == ForgeType.GitHub ? " " + APPS : ""));
+                    + (role.equals("operator")
+                            ? " Use a bot account that can push, with "
+                                    + site.profile().writeScopes() + "."
+                            : "")
+                    + (site.profile().hasGitHubApps() ? " " + APPS : ""));
         }
     }
 

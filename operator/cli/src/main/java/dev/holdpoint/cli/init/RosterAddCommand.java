@@ -18,6 +18,7 @@ import dev.holdpoint.core.intake.AgentNames;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.setup.ForgeDirectory;
 import dev.holdpoint.git.Trust;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -195,11 +196,11 @@ public final class RosterAddCommand extends DraftCommand {
                 return withGitLogin.get();
             }
             terminal.say("Your Git login may not look up users on " + address.forge() + ". That needs a token"
-                    + switch (repository.forge.type) {
-                        case GitLab -> " with the scope read_user.";
-                        case Gitea, Forgejo -> " with the scope read:user.";
-                        case GitHub -> ".";
-                    });
+                    + ForgeProfile.of(repository.forge.type)
+                            .userLookupScope()
+                            .map(scope -> " with the scope " + scope)
+                            .orElse("")
+                    + ".");
         }
         return withToken.apply(GitUsers.lookupToken(context));
     }

@@ -1,10 +1,10 @@
 package dev.holdpoint.cli.route;
 
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.charset.StandardCharsets;
@@ -66,19 +66,22 @@ public record SettingsBranches(LedgerSettings ledger) {
 
     /** The newest pull request with this head. */
     Optional<Long> number(String commit) {
-        return at(commit, pullRef("*")).stream()
+        return pullRefs("*").stream()
+                .flatMap(pattern -> at(commit, pattern).stream())
                 .map(ref -> Long.valueOf(ref.replaceAll("[^0-9]", "")))
                 .max(Long::compare);
     }
 
     /** Fetches a pull request, and returns its head. */
     public String fetch(long number) {
-        String ref = pullRef(String.valueOf(number));
-        String head = Optional.ofNullable(refs(ref).get(ref))
+        Map.Entry<String, String> head = pullRefs(String.valueOf(number)).stream()
+                .flatMap(ref -> refs(ref).entrySet().stream()
+                        .filter(found -> found.getKey().equals(ref)))
+                .findFirst()
                 .orElseThrow(() -> UserError.badInputLine(
                         ledger.remote().name() + " has no pull request " + number + "; check the number"));
-        ledger.remote().git().run("fetch", "-q", "--no-tags", ledger.remote().name(), ref);
-        return head;
+        ledger.remote().git().run("fetch", "-q", "--no-tags", ledger.remote().name(), head.getKey());
+        return head.getValue();
     }
 
     /** The branches at this commit, apart from the base branch. */
@@ -92,16 +95,21 @@ public record SettingsBranches(LedgerSettings ledger) {
     /** Its URL, if the repository's tells it. */
     String page(long number) {
         String url = ledger.repository().url;
-        String path = isOn(ForgeType.GitLab) ? "/-/merge_requests/" : isOn(ForgeType.GitHub) ? "/pull/" : "/pulls/";
-        return (url.startsWith("https://") ? url.replaceFirst("(\\.git)?/?$", "") + path : "#") + number;
+        return profile()
+                .filter(any -> url.startsWith("https://"))
+                .map(profile -> url.replaceFirst("(\\.git)?/?$", "") + profile.pullRequestPath(number))
+                .orElse("#" + number);
     }
 
-    private boolean isOn(ForgeType type) {
-        return ledger.repository().forge != null && ledger.repository().forge.type == type;
+    private Optional<ForgeProfile> profile() {
+        return Optional.ofNullable(ledger.repository().forge).map(forge -> ForgeProfile.of(forge.type));
     }
 
-    private String pullRef(String number) {
-        return (isOn(ForgeType.GitLab) ? "refs/merge-requests/" : "refs/pull/") + number + "/head";
+    /** A server can have pull requests although the settings name no forge. */
+    private List<String> pullRefs(String number) {
+        return profile()
+                .map(profile -> List.of(profile.pullRequestRef(number)))
+                .orElseGet(() -> ForgeProfile.allPullRequestRefs(number));
     }
 
     private List<String> at(String commit, String pattern) {

@@ -1,7 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.ForgeSpec;
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.api.PullRequestSource;
@@ -114,7 +113,7 @@ final class MergeObserver {
     private MergeSnapshot.Rules rules(Supplier<Forge.PullRequest> of) {
         LazyFact<List<UnmetRule>> unmet = new LazyFact<>(() -> MergeRules.unmet(context, forge(), of.get()));
         return new MergeSnapshot.Rules(
-                new LazyFact<>(() -> context.settings().repository().getSpec().forge.type == ForgeType.Gitea
+                new LazyFact<>(() -> context.settings().forgeProfile().hidesBranchRules()
                         && !context.repository().contains(of.get().headCommit(), context.baseHead())),
                 new LazyFact<>(() -> MergeRules.isOutdated(context, forge(), of.get())),
                 new LazyFact<>(() -> isReviewed(of.get())),

@@ -2,7 +2,6 @@ package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
@@ -146,7 +145,7 @@ final class PullRequestDisplay {
         InfrastructureChange change = context.change();
         boolean applies = change.getStatus().phase == Phase.AwaitingApproval
                 && !PlanHeads.isMaintained(change)
-                && context.settings().repository().getSpec().forge.type == ForgeType.GitLab
+                && context.settings().forgeProfile().updatesByRebase()
                 && MergeRules.forgeMerges(context)
                 && (!ChangeGroup.isMember(change)
                         || ChangeGroup.stacksOf(change).getFirst().equals(ChangeGroup.stack(change)));

@@ -12,6 +12,7 @@ import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.ForgeIssues;
+import dev.holdpoint.ports.forge.GiteaProfile;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,7 +137,7 @@ public final class GiteaForge implements Forge {
 
     @Override
     public String headRef(long number) {
-        return "refs/pull/" + number + "/head";
+        return GiteaProfile.GITEA.pullRequestRef(String.valueOf(number));
     }
 
     @Override

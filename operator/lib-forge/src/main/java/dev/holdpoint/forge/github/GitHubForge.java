@@ -15,6 +15,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.ForgeIssues;
+import dev.holdpoint.ports.forge.GitHubProfile;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +76,7 @@ public final class GitHubForge implements Forge {
 
     @Override
     public String headRef(long number) {
-        return "refs/pull/" + number + "/head";
+        return GitHubProfile.GITHUB.pullRequestRef(String.valueOf(number));
     }
 
     @Override

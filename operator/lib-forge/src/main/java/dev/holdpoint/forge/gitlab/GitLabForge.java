@@ -16,6 +16,7 @@ import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.ForgeIssues;
+import dev.holdpoint.ports.forge.GitLabProfile;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -70,7 +71,7 @@ public final class GitLabForge implements Forge {
 
     @Override
     public String headRef(long number) {
-        return "refs/merge-requests/" + number + "/head";
+        return GitLabProfile.GITLAB.pullRequestRef(String.valueOf(number));
     }
 
     @Override

@@ -2,15 +2,17 @@ package dev.holdpoint.forge.setup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ForgeType;
+import dev.holdpoint.forge.DirectoryApi;
 import dev.holdpoint.forge.ForgeAddress;
-import dev.holdpoint.forge.github.GitHubApi;
+import dev.holdpoint.forge.gitea.GiteaDirectory;
+import dev.holdpoint.forge.github.GitHubDirectory;
+import dev.holdpoint.forge.gitlab.GitLabDirectory;
 import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
 import java.net.URI;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -22,9 +24,8 @@ import javax.net.ssl.SSLContext;
 /** Looks up accounts and the repository on a forge, for a person who sets up Holdpoint. It only reads. */
 public final class ForgeDirectory {
     private static final int[] HANDLED = {301, 302, 303, 307, 308, 401, 403, 404};
-    private static final int GITLAB_DEVELOPER = 30;
 
-    private final ForgeType type;
+    private final DirectoryApi dialect;
     private final ForgeAddress address;
     private final RestClient api;
 
@@ -42,26 +43,13 @@ public final class ForgeDirectory {
 
     /** @param trust empty for the Java platform's certificate authorities */
     public ForgeDirectory(ForgeType type, ForgeAddress address, String token, Optional<SSLContext> trust) {
-        this.type = type;
-        this.address = address;
-        String remedy = "check the token and the forge's type";
-        this.api = switch (type) {
-            case GitHub -> GitHubApi.client(address, () -> token, trust, remedy, Clock.systemUTC());
-            case GitLab ->
-                new RestClient(
-                        address.root() + "/api/v4",
-                        new RestClient.Credentials("Authorization", "Bearer ", () -> token),
-                        trust,
-                        remedy,
-                        Clock.systemUTC());
-            case Gitea, Forgejo ->
-                new RestClient(
-                        address.root() + "/api/v1",
-                        new RestClient.Credentials("Authorization", "token ", () -> token),
-                        trust,
-                        remedy,
-                        Clock.systemUTC());
+        this.dialect = switch (type) {
+            case Gitea, Forgejo -> new GiteaDirectory();
+            case GitHub -> new GitHubDirectory();
+            case GitLab -> new GitLabDirectory();
         };
+        this.address = address;
+        this.api = dialect.client(address, token, trust, "check the token and the forge's type");
     }
 
     /** The forge as the roster names it. */
@@ -79,54 +67,28 @@ public final class ForgeDirectory {
 
     /** Empty if the repository does not exist, or the token cannot see it. */
     public Optional<Project> project() {
-        if (type == ForgeType.GitLab) {
-            return found(get("/projects/" + RestClient.encode(address.path()))).map(project -> {
-                int level = Math.max(
-                        project.at("/permissions/project_access/access_level").asInt(),
-                        project.at("/permissions/group_access/access_level").asInt());
-                // Access through a shared group is not listed.
-                return new Project(project.path("default_branch").asText(""), level > 0 && level < GITLAB_DEVELOPER);
-            });
-        }
-        return found(get("/repos/" + address.path()))
-                .map(repository -> new Project(
-                        repository.path("default_branch").asText(""),
-                        !repository.at("/permissions/push").asBoolean(true)));
+        return found(get(dialect.repositoryPath(address)))
+                .map(repository ->
+                        new Project(repository.path("default_branch").asText(""), dialect.isReadOnly(repository)));
     }
 
     /** False if the forge refuses the token for {@link #user}, as GitLab does with one that is only for Git. */
     public boolean mayLookUp(String login) {
-        int status = get(userPath(login)).status();
+        int status = get(dialect.lookupPath(login)).status();
         return status != 401 && status != 403;
-    }
-
-    private String userPath(String login) {
-        return (type == ForgeType.GitLab ? "/users?username=" : "/users/") + RestClient.encode(login);
     }
 
     /** Empty if no user has this login. */
     public Optional<Profile> user(String login) {
-
-        Optional<JsonNode> user = type == ForgeType.GitLab
-                ? found(get(userPath(login)))
-                        .flatMap(rows -> rows.valueStream().findFirst())
-                        .flatMap(row -> found(get("/users/" + JsonFields.number(row, "/id"))))
-                : found(get(userPath(login)));
-        return user.filter(it -> !it.path("type").asText().equals("Organization"))
+        return found(get(dialect.lookupPath(login)))
+                .flatMap(answer -> dialect.account(answer, path -> found(get(path))))
                 .map(this::profile);
     }
 
     /** The account's public SSH keys as OpenSSH lines, from the first page of each list. */
     public List<String> keys(Profile user) {
-        String path =
-                "/users/" + (type == ForgeType.GitLab ? Long.toString(user.id()) : RestClient.encode(user.login()));
-        List<String> lists = switch (type) {
-            case GitHub -> List.of("/ssh_signing_keys?per_page=100", "/keys?per_page=100");
-            case GitLab -> List.of("/keys?per_page=100");
-            case Gitea, Forgejo -> List.of("/keys?limit=50");
-        };
-        return lists.stream()
-                .flatMap(list -> found(get(path + list)).stream())
+        return dialect.keyPaths(user.id(), user.login()).stream()
+                .flatMap(path -> found(get(path)).stream())
                 .flatMap(JsonNode::valueStream)
                 .filter(key -> !isExpired(key))
                 .map(key -> key.path("key").asText().strip())
@@ -142,16 +104,9 @@ public final class ForgeDirectory {
 
     private Profile profile(JsonNode user) {
         long id = JsonFields.number(user, "/id");
-        String login = JsonFields.text(user, type == ForgeType.GitLab ? "/username" : "/login");
-        String name = user.path(type == ForgeType.Gitea || type == ForgeType.Forgejo ? "full_name" : "name")
-                .asText("");
+        String login = dialect.login(user);
         String host = URI.create(address.root()).getHost();
-        // Commits made in the browser have these addresses if the account hides its own.
-        String hidden = switch (type) {
-            case GitHub -> id + "+" + login + "@users.noreply." + host;
-            case GitLab -> id + "-" + login + "@users.noreply." + host;
-            case Gitea, Forgejo -> "";
-        };
+        String hidden = dialect.privateEmail(id, login, host).orElse("");
         List<String> emails = Stream.of(
                         user.path("email").asText(""), user.path("public_email").asText(""), hidden)
                 .filter(email -> !email.isBlank())
@@ -161,7 +116,7 @@ public final class ForgeDirectory {
         return new Profile(
                 id,
                 login,
-                name,
+                dialect.fullName(user),
                 emails,
                 user.path("bot").asBoolean() || user.path("type").asText().equals("Bot"),
                 // GitHub's staff have site_admin too.

@@ -67,9 +67,11 @@ public final class ForgeProbe {
                     || response.headers().firstValue("X-GitHub-Request-Id").isPresent();
             boolean json =
                     response.headers().firstValue("Content-Type").orElse("").contains("json");
-            return type == ForgeType.GitHub
-                    ? gitHub
-                    : !gitHub && json && Set.of(200, 401, 403).contains(response.statusCode());
+            return switch (type) {
+                case GitHub -> gitHub;
+                case Gitea, Forgejo, GitLab ->
+                    !gitHub && json && Set.of(200, 401, 403).contains(response.statusCode());
+            };
         } catch (IOException e) {
             throw unreachable(root, e);
         } catch (InterruptedException e) {

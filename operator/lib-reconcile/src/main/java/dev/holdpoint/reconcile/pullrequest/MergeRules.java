@@ -4,7 +4,6 @@ import dev.holdpoint.api.BranchRequirement;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.ForgeAuditStatus;
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.api.Phase;
@@ -97,12 +96,9 @@ public final class MergeRules {
                         && needsResolving(context, status.branch.base, pull));
     }
 
-    /**
-     * Gitea marks reviews as stale when the lines around an edit change, and hides from a writer whether they still count. By default they
-     * do, so a reviewed branch is resolved after its apply, when the forge itself can be asked to merge.
-     */
+    /** If so, a reviewed branch is resolved after its apply, when the forge itself can be asked to merge. */
     private static boolean updateVoidsReviews(ChangeContext context) {
-        return context.settings().repository().getSpec().forge.type == ForgeType.Gitea;
+        return context.settings().forgeProfile().updateMayVoidReviews();
     }
 
     private static boolean hasNoApproval(ChangeStatus status) {

@@ -14,6 +14,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +61,11 @@ public record SettingsInForce(
     /** Whether changes get pull requests. */
     public boolean hasForge() {
         return repository.getSpec().forge != null;
+    }
+
+    /** Only for a repository that {@linkplain #hasForge has a forge}. */
+    public ForgeProfile forgeProfile() {
+        return ForgeProfile.of(repository.getSpec().forge.type);
     }
 
     /** Whether reviews of the pull request count as approvals and rejections. */
