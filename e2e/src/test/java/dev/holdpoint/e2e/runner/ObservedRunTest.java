@@ -14,6 +14,8 @@ import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.ShopAtWork;
+import dev.holdpoint.reconcile.state.UpstreamOutputs;
+import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.MemorySecrets;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
@@ -191,6 +193,39 @@ final class ObservedRunTest {
         planReading("data.terraform_remote_state.network.outputs.url");
 
         assertThat(shop.review()).contains("1 to add").doesNotContain(IN_STATE);
+    }
+
+    @Test
+    void a_stack_that_enforces_reads_an_upstream_that_observes_or_awaits_its_import() throws Exception {
+        observe(null, Map.of(), spec -> spec.upstreams = List.of(upstream()));
+        shop.world.stored(applied("output \"stored\" { value = \"by Holdpoint\" }\n"));
+        backend.states.put("/network", applied(KEY + "output \"subnet\" { value = \"subnet-7\" }\n"));
+        addNetwork(List.of());
+
+        planReading(
+                "[data.terraform_remote_state.network.outputs.subnet, data.terraform_remote_state.network.outputs.key]");
+
+        assertThat(shop.review())
+                .contains("subnet-7", "- output \"stored\"", "outputs of the stack network")
+                .doesNotContain(IN_STATE);
+        assertThat(backend.requests).containsOnly("GET /network null");
+
+        Map<String, String> whileObserving = upstreamVariables();
+        InfrastructureStack cutOver =
+                shop.world.ports().settings().stack("network").orElseThrow();
+        cutOver.getSpec().version = 2L;
+        cutOver.getSpec().observe = null;
+        cutOver.getSpec().existingState = upstream().address;
+        shop.world.git.append(shop.world.shop.settings(cutOver, "ada", "ben"));
+        shop.world.kube.client().resource(cutOver).update();
+        assertThat(upstreamVariables()).isNotEmpty().isEqualTo(whileObserving);
+
+        assertThat(shop.startApply().get()).isEqualTo(EngineRun.DONE);
+        assertThat(shop.state()).contains("subnet-7");
+    }
+
+    private Map<String, String> upstreamVariables() {
+        return new UpstreamOutputs(shop.world.ports()).runVariables(shop.world.context(shop.roles.change()));
     }
 
     private void planReading(String input) {

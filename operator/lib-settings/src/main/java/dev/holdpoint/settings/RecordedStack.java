@@ -9,6 +9,7 @@ import dev.holdpoint.ports.Stalled;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
@@ -32,6 +33,19 @@ public record RecordedStack(String name, long version, StackSpec spec) {
         }
         last.remove(stack);
         return last.values().stream().map(RecordedStack::read).toList();
+    }
+
+    /** The last version of a stack that observed; empty if none did. */
+    public static Optional<RecordedStack> lastObserving(String stack, List<Proven> entries) {
+        for (Proven entry : entries.reversed()) {
+            if (entry.fact() instanceof SettingsRecorded(var document)
+                    && document.id().kind().equals("InfrastructureStack")
+                    && document.id().name().equals(stack)
+                    && read(document).spec().observes()) {
+                return Optional.of(read(document));
+            }
+        }
+        return Optional.empty();
     }
 
     /** @throws Stalled if it cannot be read */

@@ -22,7 +22,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
- * Reads the states of an observing stack and of its observing upstreams, before any code from the change runs. The engine does
+ * Reads the state of an observing stack, and those of any stack's observing upstreams, before any code from the change runs. The engine does
  * that with {@code state pull}, which takes no lock, in a folder that has only the signed backend. The plan then gets the state
  * from the sidecar as usual, so it can neither write to the team's backend nor start a remote run.
  */
@@ -66,13 +66,16 @@ final class BackendReader {
     /** Leaves the states where {@link ObservedStates} finds them. Returns why the run ends; empty if it goes on. */
     Optional<WrapperResult> readAll() throws IOException, InterruptedException {
         try {
-            for (Map.Entry<String, StateBackend> own :
-                    ObservedStates.backends(environment, RunVariables.BACKEND).entrySet()) {
+            if (ObservedStates.areNeededIn(environment)) {
+                Optional<Map.Entry<String, StateBackend>> own =
+                        ObservedStates.backends(environment, RunVariables.BACKEND).entrySet().stream()
+                                .findFirst();
+                Optional<byte[]> state = own.isPresent()
+                        ? pull(own.get().getKey(), own.get().getValue(), secretArguments())
+                        : Optional.empty();
                 Files.createDirectories(ObservedStates.own(paths).getParent());
-                Files.write(
-                        ObservedStates.own(paths),
-                        pull(own.getKey(), own.getValue(), secretArguments()).orElse(new byte[0]));
-                readUpstreams(own.getValue());
+                Files.write(ObservedStates.own(paths), state.orElse(new byte[0]));
+                readUpstreams(own.map(Map.Entry::getValue));
             }
             return Optional.empty();
         } catch (Unread e) {
@@ -80,13 +83,16 @@ final class BackendReader {
         }
     }
 
-    private void readUpstreams(StateBackend own) throws IOException, InterruptedException, Unread {
+    /** @param own empty if the stack enforces, and so has no secret arguments for a backend */
+    private void readUpstreams(Optional<StateBackend> own) throws IOException, InterruptedException, Unread {
         for (Map.Entry<String, StateBackend> upstream : ObservedStates.backends(
                         environment, RunVariables.UPSTREAM_BACKENDS)
                 .entrySet()) {
             String name = upstream.getKey();
             Optional<byte[]> state = pull(
-                    name, upstream.getValue(), upstream.getValue().sharesLogin(own) ? secretArguments() : Map.of());
+                    name,
+                    upstream.getValue(),
+                    own.filter(upstream.getValue()::sharesLogin).isPresent() ? secretArguments() : Map.of());
             if (state.isPresent()) {
                 String outputs = StateOutputs.of(state.get(), engine.secrets(state.get()));
                 boolean masked = List.of(

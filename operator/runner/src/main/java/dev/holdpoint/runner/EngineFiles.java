@@ -42,7 +42,7 @@ final class EngineFiles {
                 WorkDir.secrets(assignment).and(WorkDir.upstreams(assignment).secrets(assignment.state()));
         assignment
                 .state()
-                .filter(any -> ObservedStates.areNeededBy(assignment))
+                .filter(any -> ObservedStates.includeOwnState(assignment))
                 .map(engine::secrets)
                 .ifPresent(all::addAll);
         return all;

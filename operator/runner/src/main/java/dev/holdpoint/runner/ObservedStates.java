@@ -23,10 +23,14 @@ final class ObservedStates {
     ObservedStates(RunPaths paths, Assignment given) {
         this.paths = paths;
         this.given = given;
-        this.complete = Optional.of(given).filter(any -> !areNeededBy(given));
+        this.complete = Optional.of(given).filter(any -> !areNeededIn(given.environment()));
     }
 
-    static boolean areNeededBy(Assignment assignment) {
+    static boolean areNeededIn(Map<String, String> environment) {
+        return environment.containsKey(RunVariables.BACKEND) || environment.containsKey(RunVariables.UPSTREAM_BACKENDS);
+    }
+
+    static boolean includeOwnState(Assignment assignment) {
         return assignment.environment().containsKey(RunVariables.BACKEND);
     }
 
@@ -34,7 +38,7 @@ final class ObservedStates {
         return environment.containsKey(variable) ? StateBackend.decode(environment.get(variable)) : Map.of();
     }
 
-    /** The stack's state; an empty file if its backend has none. */
+    /** The stack's state; an empty file if its backend has none, or if the stack enforces. */
     static Path own(RunPaths paths) {
         return paths.run().resolve("observed").resolve("state");
     }
@@ -49,8 +53,9 @@ final class ObservedStates {
     synchronized Optional<Assignment> assignment() {
         if (complete.isEmpty()) {
             complete = read(own(paths), StateStore.MAX_STATE)
-                    .map(state -> given.on(Optional.of(state).filter(it -> it.length > 0))
-                            .with(given.inputs().withUpstreams(upstreams())));
+                    .map(state ->
+                            includeOwnState(given) ? given.on(Optional.of(state).filter(it -> it.length > 0)) : given)
+                    .map(run -> run.with(given.inputs().withUpstreams(upstreams())));
         }
         return complete;
     }

@@ -5,7 +5,6 @@ import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.ledger.PlanApproved;
-import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.change.PlanScopes;
@@ -147,11 +146,10 @@ final class AffectedStacks {
 
     /** Whether any signed version of one of these stacks observed. */
     static boolean everObserved(ChangeContext context, List<String> names) {
-        return context.history().proven().stream()
-                .anyMatch(entry -> entry.fact() instanceof SettingsRecorded(var document)
-                        && document.id().kind().equals("InfrastructureStack")
-                        && names.contains(document.id().name())
-                        && RecordedStack.read(document).spec().observes());
+        return names.stream()
+                .anyMatch(name -> RecordedStack.lastObserving(
+                                name, context.history().proven())
+                        .isPresent());
     }
 
     /** The signed stack of this name, unless it was deleted. */

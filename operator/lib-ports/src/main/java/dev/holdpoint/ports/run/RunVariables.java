@@ -26,7 +26,7 @@ public final class RunVariables {
     /** The {@link StateBackend} of a stack that observes. */
     public static final String BACKEND = "HOLDPOINT_BACKEND";
 
-    /** The same for those of its upstreams that observe too. */
+    /** The same for the upstreams whose state is in the team's backend. */
     public static final String UPSTREAM_BACKENDS = "HOLDPOINT_UPSTREAM_BACKENDS";
 
     /** The names of those upstreams that have secret variables, separated by spaces. All their outputs are masked. */

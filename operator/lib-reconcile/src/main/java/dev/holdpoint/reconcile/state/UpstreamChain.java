@@ -27,6 +27,9 @@ final class UpstreamChain {
     private final StateVersion own;
     private final SortedMap<String, StateVersion> sources = new TreeMap<>();
 
+    /** Also true if no source has a stored state. Everything that was read from such a source counts as secret. */
+    private boolean hasSources;
+
     private UpstreamChain(SettingsSource settings, StateStore states, StateVersion own) {
         this.settings = settings;
         this.states = states;
@@ -51,6 +54,7 @@ final class UpstreamChain {
                     .filter(seen::add)
                     .forEach(name -> {
                         open.add(name);
+                        hasSources = true;
                         current(states, name).ifPresent(version -> sources.put(name, version));
                     });
         }
@@ -68,7 +72,7 @@ final class UpstreamChain {
     /** The upstream's outputs. Those that contain a secret of one of its sources are marked for masking. */
     String outputs() {
         byte[] state = states.bytes(own);
-        if (sources.isEmpty()) {
+        if (!hasSources) {
             return StateOutputs.of(state);
         }
         Map<String, String> outputs = new HashMap<>();

@@ -8,6 +8,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.run.PlanBundle;
 import dev.holdpoint.ports.run.RunApi.Delivery;
 import dev.holdpoint.ports.run.RunApi.Diagnostic;
@@ -25,6 +26,7 @@ import dev.holdpoint.review.derive.StackSecretValues;
 import dev.holdpoint.review.derive.StackUpstreams;
 import dev.holdpoint.review.redaction.SecretParts;
 import dev.holdpoint.review.scan.RemoteStateOverride;
+import dev.holdpoint.settings.RecordedStack;
 import dev.holdpoint.settings.SettingsVerifier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -62,16 +64,8 @@ public final class UpstreamOutputs {
         long bytes = 0;
         for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
             StackSpec upstream = demandConsent(context, name);
-            if (upstream.observes() && context.settings().observes()) {
+            if (backend(context, name, upstream).isPresent()) {
                 continue;
-            }
-            if (upstream.observes()
-                    && UpstreamChain.current(ports.stateStore(), name).isPresent()) {
-                throw stalled(
-                        context,
-                        name,
-                        name + " only observes, so its stored state is outdated",
-                        "let both stacks observe, or neither");
             }
             UpstreamChain.of(ports.settings(), ports.stateStore(), name)
                     .ifPresent(chain -> outputs.put(
@@ -88,15 +82,13 @@ public final class UpstreamOutputs {
         return new UpstreamStates(outputs);
     }
 
-    /** The {@link RunVariables} with which an observing stack's plan run reads its observing upstreams from the team's backend. */
+    /** The {@link RunVariables} with which a plan run reads the upstreams whose state is in the team's backend. */
     public Map<String, String> runVariables(ChangeContext context) {
         Map<String, StateBackend> backends = new HashMap<>();
         List<String> masked = new ArrayList<>();
-        for (String name : context.settings().observes()
-                ? StackUpstreams.names(context.settings().stack().getSpec())
-                : Set.<String>of()) {
+        for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
             StackSpec upstream = demandConsent(context, name);
-            StateBackend.of(upstream).ifPresent(backend -> backends.put(name, backend));
+            backend(context, name, upstream).ifPresent(backend -> backends.put(name, backend));
             // The run must not get the upstream's Secrets, so it cannot tell which outputs contain one.
             if (upstream.secrets != null
                     && upstream.secrets.variables != null
@@ -111,6 +103,18 @@ public final class UpstreamOutputs {
                         StateBackend.encode(backends),
                         RunVariables.MASKED_UPSTREAMS,
                         String.join(" ", masked));
+    }
+
+    /** Where an upstream's state is until Holdpoint stores it: while it observes, and between its cutover and its import. */
+    private Optional<StateBackend> backend(ChangeContext context, String name, StackSpec upstream) {
+        if (upstream.observes()
+                || upstream.existingState == null
+                || UpstreamChain.current(ports.stateStore(), name).isPresent()) {
+            return StateBackend.of(upstream);
+        }
+        return RecordedStack.lastObserving(
+                        name, history(context, name, upstream).proven())
+                .flatMap(it -> StateBackend.of(it.spec()));
     }
 
     private Set<String> secretVariables(String name, StackSpec stack) {
@@ -132,17 +136,34 @@ public final class UpstreamOutputs {
         }
     }
 
-    /** Whether a plan's upstreams still have the outputs that it was made with. */
+    /**
+     * Whether a plan's upstreams still have the outputs that it was made with. Only a run can read a backend, so outputs from there are
+     * not compared. An import stores the same state whatever the outputs are.
+     */
     public Basis basis(ChangeContext context, InfrastructurePlan plan) {
+        if (ChangeOperation.of(context.change()) instanceof ChangeOperation.Import) {
+            return Basis.STANDS;
+        }
         for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
             Optional<Sha256> now = UpstreamChain.of(ports.settings(), ports.stateStore(), name)
                     .map(chain -> cached(ofState, chain.key(), () -> digest(chain.outputs())));
-            if (!now.equals(Optional.ofNullable(
-                    cached(ofPlan, plan.getSpec().digest, () -> pinned(plan)).get(name)))) {
+            if (!now.equals(Optional.ofNullable(cached(ofPlan, plan.getSpec().digest, () -> pinned(plan))
+                            .get(name)))
+                    && !isInBackend(context, name)) {
                 return Basis.changed("the outputs of the stack " + name + " changed since it was planned");
             }
         }
         return Basis.STANDS;
+    }
+
+    /** Anyone with RBAC can edit the upstream's object, so its signatures are verified before it counts. */
+    private boolean isInBackend(ChangeContext context, String name) {
+        try {
+            return backend(context, name, demandConsent(context, name)).isPresent();
+        } catch (Stalled e) {
+            // The next plan then reports what is wrong with the upstream.
+            return false;
+        }
     }
 
     /** Names the upstreams without a state in the engine's error about one, because the engine knows only a file. */
@@ -168,7 +189,7 @@ public final class UpstreamOutputs {
                 .stack(name)
                 .orElseThrow(() -> stalled(
                         context, name, "there is no such InfrastructureStack", "install it or correct `upstreams`"));
-        switch (ports.settingsVerifier().settings(name, history(context, upstream)::settings)) {
+        switch (ports.settingsVerifier().settings(name, history(context, name, upstream.getSpec())::settings)) {
             case SettingsVerifier.Finding.Missing<SettingsInForce>(var why) ->
                 throw stalled(context, name, why, "correct and sign the settings of " + name);
             case SettingsVerifier.Finding.InForce<SettingsInForce>(var settings) -> {
@@ -186,12 +207,11 @@ public final class UpstreamOutputs {
     }
 
     /** The ledger of the upstream's repository, which records the newest version of its settings. */
-    private History history(ChangeContext context, InfrastructureStack upstream) {
-        String repository = upstream.getSpec().repository;
+    private History history(ChangeContext context, String name, StackSpec upstream) {
+        String repository = upstream.repository;
         if (repository.equals(context.settings().stack().getSpec().repository)) {
             return context.history();
         }
-        String name = upstream.getMetadata().getName();
         ChangeRepository spec = ports.settings()
                 .repository(repository)
                 .orElseThrow(() ->

@@ -74,7 +74,7 @@ final class BundleEvidence {
                         0,
                         0,
                         "The plan was made with the outputs of the stack " + stack + ".",
-                        "If those outputs change before the apply, a new round starts.",
+                        "If Holdpoint changes those outputs before the apply, a new round starts. It does not notice changes while that stack only observes.",
                         ScanFinding.Weight.NOTE))
                 .toList();
     }
