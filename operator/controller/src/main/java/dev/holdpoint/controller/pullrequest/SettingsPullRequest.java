@@ -149,6 +149,7 @@ final class SettingsPullRequest {
                 effect(),
                 proposal.missing().isEmpty(),
                 discussion.pull().head().isEmpty(),
+                proposal.onlyObserves(),
                 new LazyFact<>(() -> MergeRules.isOutdated(context, discussion.forge(), discussion.pull())),
                 new LazyFact<>(() -> unmet.get().stream().anyMatch(rule -> rule.kind() == UnmetRule.Kind.REVIEWS)),
                 new LazyFact<>(() -> unmet.get().stream().anyMatch(rule -> rule.kind() != UnmetRule.Kind.REVIEWS)));

@@ -114,6 +114,7 @@ record PullRequestFacts(Map<String, String> facts) {
                         value("effect", Edits.Settings.Effect.AT_ONCE),
                         is("signed"),
                         is("fork"),
+                        is("observing"),
                         lazy("outdated"),
                         lazy("unreviewed"),
                         lazy("unchecked"));

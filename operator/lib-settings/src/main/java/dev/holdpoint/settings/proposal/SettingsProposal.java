@@ -76,6 +76,13 @@ public record SettingsProposal(SettingsSet inForce, List<SettingsEdit> edits, Li
                 : all;
     }
 
+    /** Whether all stacks observe, before and after the edits. Holdpoint merges nothing in such a repository. */
+    public boolean onlyObserves() {
+        List<InfrastructureStack> stacks = new ArrayList<>(inForce.all(InfrastructureStack.class));
+        stacks.addAll(after().all(InfrastructureStack.class));
+        return !stacks.isEmpty() && stacks.stream().allMatch(it -> it.getSpec().observes());
+    }
+
     /** The edits that the base branch has. Older versions are ignored, and an edit without a new version is unsigned. */
     public static SettingsProposal merged(SettingsSet inForce, SettingsFiles files) {
         return of(

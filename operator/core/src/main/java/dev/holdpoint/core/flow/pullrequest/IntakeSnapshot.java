@@ -84,6 +84,7 @@ public record IntakeSnapshot(
          *
          * @param signed whether no signature is missing
          * @param fork whether the branch is in another repository
+         * @param observing whether all stacks only observe, also after this edit
          * @param outdated whether the base branch must first be merged into it
          * @param lacksReviews whether the base branch requires further reviews
          * @param lacksChecks whether a required check has not passed
@@ -92,6 +93,7 @@ public record IntakeSnapshot(
                 Effect effect,
                 boolean signed,
                 boolean fork,
+                boolean observing,
                 LazyFact<Boolean> outdated,
                 LazyFact<Boolean> lacksReviews,
                 LazyFact<Boolean> lacksChecks)

@@ -23,9 +23,11 @@ record SettingsFlow(IntakeSnapshot seen, IntakeSnapshot.Edits.Settings settings,
                 .then(() -> isAutomatic() && !seen.draft() ? merge() : show("").end(DONE));
     }
 
-    /** Signatures never expire, so anyone could propose a weakening again after people have reverted it. A person merges those. */
+    /** Signatures never expire, so anyone could propose a weakening again after people have reverted it. A person merges those,
+     * and all settings while Holdpoint only observes and so has no right to merge. */
     private boolean isAutomatic() {
         return !settings.fork()
+                && !settings.observing()
                 && (settings.effect() == Effect.AT_ONCE
                         || (settings.effect() == Effect.CATCH_UP
                                 && seen.origin() instanceof IntakeSnapshot.Origin.SettingsDraft));
