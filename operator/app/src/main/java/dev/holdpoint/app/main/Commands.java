@@ -115,7 +115,7 @@ final class Commands {
                 "install",
                 "Installs or updates Holdpoint from the folder that init wrote.",
                 () -> new InstallCommand());
-        list(Group.SET_UP, "cutover", "Leads a stack from observing to enforcing.", () -> new CutoverCommand());
+        list(Group.SET_UP, "cutover", "Leads stacks from observing to enforcing.", () -> new CutoverCommand());
         list(
                 Group.SET_UP,
                 "adopt",

@@ -89,7 +89,10 @@ public final class SettingsEditCommand extends CliCommand {
                 terminal.say("No document changed, so nothing was signed.");
             } else if (ownKey.isPresent()) {
                 new SettingsSigner(ownKey.get())
-                        .sign(List.of(buffer), edited::contains, used -> demandSigner(signers, used))
+                        .sign(
+                                List.of(buffer),
+                                (any, index) -> edited.contains(index),
+                                used -> demandSigner(signers, used))
                         .forEach(it -> terminal.say(it.text()));
             } else {
                 terminal.say("You have not signed: no key in ~/.ssh is known to be a settings signer's.");

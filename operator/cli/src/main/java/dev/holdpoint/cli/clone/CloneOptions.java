@@ -54,19 +54,16 @@ public final class CloneOptions {
 
     /** The clone and its remote; empty if the folder is no clone with that remote. */
     public Optional<ChangeRemote> remote(UserSession user) {
-        return Optional.of(new ChangeRemote(
-                        new Clone(
-                                (folder == null ? Path.of(".") : folder)
-                                        .toAbsolutePath()
-                                        .normalize(),
-                                user.environment()),
-                        remote))
+        return Optional.of(new ChangeRemote(new Clone(folder(), user.environment()), remote))
                 .filter(it -> it.git().succeeds("remote", "get-url", remote));
     }
 
+    public Path folder() {
+        return (folder == null ? Path.of(".") : folder).toAbsolutePath().normalize();
+    }
+
     private Clone local() {
-        Clone clone = new Clone(
-                (folder == null ? Path.of(".") : folder).toAbsolutePath().normalize());
+        Clone clone = new Clone(folder());
         if (!clone.git().succeeds("rev-parse", "--git-dir")) {
             throw UserError.badInput(clone.folder() + " is not a clone. Go to yours, or name it with --repo.");
         }

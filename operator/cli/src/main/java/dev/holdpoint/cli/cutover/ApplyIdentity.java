@@ -95,6 +95,6 @@ record ApplyIdentity(StackFile file, String engine) {
     }
 
     private String name() {
-        return file.applied().getMetadata().getName();
+        return file.name();
     }
 }

@@ -49,7 +49,7 @@ record ClusterStack(KubernetesClient client, String name, Duration limit) {
     }
 
     /** The first roster's fingerprint, which anchors the ledger. An admission policy pins the value. */
-    Sha256 rosterPin() {
+    static Sha256 rosterPin(KubernetesClient client) {
         return ClusterObjects.deployment(client, "operator")
                 .flatMap(it -> Sha256.tryParse(ClusterObjects.variable(it, Installation.ROSTER_PIN)))
                 .orElseThrow(

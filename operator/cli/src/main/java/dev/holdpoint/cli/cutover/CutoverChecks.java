@@ -2,6 +2,7 @@ package dev.holdpoint.cli.cutover;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeAuditStatus;
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.ClusterObjects;
@@ -13,25 +14,30 @@ import dev.holdpoint.cli.doctor.StackFindings;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.ports.forge.ForgeAudit;
 import dev.holdpoint.ports.forge.ForgeProfile;
+import dev.holdpoint.review.derive.StackUpstreams;
 import dev.holdpoint.review.text.Sentences;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Checks, while a stack still observes, what its import and its applies will need. */
-record CutoverChecks(ClusterStack cluster, StackFile file, String engine, Clock clock, Consumer<String> progress) {
+/**
+ * Checks, while stacks still observe, what their imports and their applies will need.
+ *
+ * @param cluster any of the stacks, which are all in one repository
+ */
+record CutoverChecks(
+        ClusterStack cluster, List<StackFile> files, String engine, Clock clock, Consumer<String> progress) {
     DoctorReport report(boolean checkRun) {
         boolean strict = new DoctorChecks(cluster.client(), clock).pinsRelease();
-        List<Finding> all = new ArrayList<>(earlierStacks());
-        if (file.existingState().isPresent()) {
-            all.add(importer());
-        }
-        all.addAll(new ApplyIdentity(file, engine).findings());
+        List<Finding> all = new ArrayList<>(ofEach(this::ofStack));
         all.addAll(forge(strict));
         requiredChecks().ifPresent(all::add);
         if (cluster.repository().getSpec().stateCopies == null) {
@@ -41,11 +47,32 @@ record CutoverChecks(ClusterStack cluster, StackFile file, String engine, Clock 
         }
         // The check run takes a pod, so it waits until the rest is in order.
         if (checkRun && new DoctorReport(all, strict).passes()) {
-            StackFindings.of(cluster.client(), cluster.name(), progress).stream()
+            all.addAll(ofEach(file -> StackFindings.of(cluster.client(), file.name(), progress).stream()
                     .map(CutoverChecks::skippable)
-                    .forEach(all::add);
+                    .toList()));
         }
         return new DoctorReport(all, strict);
+    }
+
+    /** Lists a finding once, and names its stacks unless all have it. */
+    private List<Finding> ofEach(Function<StackFile, List<Finding>> check) {
+        Map<Finding, Set<String>> found = new LinkedHashMap<>();
+        files.forEach(file -> check.apply(file)
+                .forEach(it -> found.computeIfAbsent(it, any -> new TreeSet<>()).add(file.name())));
+        return found.entrySet().stream()
+                .map(it -> it.getValue().size() == files.size()
+                        ? it.getKey()
+                        : it.getKey().about(String.join(", ", it.getValue())))
+                .toList();
+    }
+
+    private List<Finding> ofStack(StackFile file) {
+        List<Finding> all = new ArrayList<>(earlierStacks(file.applied().getSpec()));
+        if (file.existingState().isPresent()) {
+            all.add(importer(file));
+        }
+        all.addAll(new ApplyIdentity(file, engine).findings());
+        return all;
     }
 
     /** A test can fail for something that this stack does not need, such as DNS. */
@@ -57,24 +84,34 @@ record CutoverChecks(ClusterStack cluster, StackFile file, String engine, Clock 
                         finding.remedy().orElse("") + ". If the stack's runs do not need this, add --skip-check-run");
     }
 
-    /** An observing stack publishes no outputs to an enforcing one, and applies nothing that production could wait for. */
-    private List<Finding> earlierStacks() {
-        StackSpec spec = file.applied().getSpec();
-        Set<String> needed = Stream.concat(
-                        Stream.ofNullable(spec.upstreams).flatMap(List::stream).map(it -> it.stack),
-                        Stream.ofNullable(spec.staging).map(it -> it.stack))
-                .collect(Collectors.toSet());
-        return cluster.allStacks().stream()
-                .filter(it -> it.getSpec().observes()
-                        && needed.contains(it.getMetadata().getName()))
-                .map(it -> it.getMetadata().getName())
-                .map(other -> Finding.ill(
-                        cluster.name() + " depends on the stack " + other + ", which still observes",
-                        "cut that one over first: holdpoint cutover " + other))
-                .toList();
+    /**
+     * An observing stack applies nothing that production could wait for. An enforcing stack reads an observing upstream with its own
+     * cloud identity, and gets no secret arguments for that.
+     */
+    private List<Finding> earlierStacks(StackSpec spec) {
+        List<Finding> all = new ArrayList<>();
+        for (InfrastructureStack other : cluster.allStacks()) {
+            String name = other.getMetadata().getName();
+            boolean observes = other.getSpec().observes();
+            if (observes
+                    && StackUpstreams.names(spec).contains(name)
+                    && StackFile.hasSecretArguments(other.getSpec())) {
+                all.add(Finding.ill(
+                        "the upstream " + name + " still observes, and its backend cannot be read without its secrets",
+                        "cut that one over first: holdpoint cutover " + name));
+            } else if (observes
+                    && spec.staging != null
+                    && name.equals(spec.staging.stack)
+                    && files.stream().noneMatch(it -> it.name().equals(name))) {
+                all.add(Finding.ill(
+                        "the staging stack " + name + " still observes",
+                        "name it in this command too, or cut it over first: holdpoint cutover " + name));
+            }
+        }
+        return all;
     }
 
-    private Finding importer() {
+    private Finding importer(StackFile file) {
         String user = cluster.states().user();
         boolean listed = file.applied().getSpec().requesters.stream()
                 .anyMatch(it ->

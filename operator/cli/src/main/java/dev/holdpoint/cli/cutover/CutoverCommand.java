@@ -1,7 +1,10 @@
 package dev.holdpoint.cli.cutover;
 
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.CliCommand;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ClusterOptions;
+import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
@@ -15,12 +18,16 @@ import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SigningKeyOption;
 import dev.holdpoint.cli.settings.UserKey;
 import dev.holdpoint.cli.stateimport.StateFile;
+import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.state.StateBackend;
+import dev.holdpoint.settings.RecordedStack;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,8 +38,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cutover",
         description = {
-            "Leads a stack from observing to enforcing: checks its roles and the branch protection, signs the stack's next version,"
-                    + " imports the backend's state, and says how to make that backend read-only."
+            "Leads stacks from observing to enforcing: checks their roles and the branch protection, signs their next versions,"
+                    + " imports the backends' states, and says how to make those backends read-only."
+                    + " Each person signs once and approves once, whatever the number of stacks."
                     + " Run it in your clone, with the credentials for the backend, and again after each step that it names.",
             "Exit 0 when the cutover is complete; 2 for bad input; 3 when people must act; 4 when the import is refused or the"
                     + " old backend was written after it; 5 to try again; 6 when a check fails."
@@ -41,8 +49,11 @@ public final class CutoverCommand extends CliCommand {
     private static final String RETRY =
             "\nNext: correct that, and run the command again. It continues where it stopped.";
 
-    @Parameters(paramLabel = "STACK", description = "name of the stack")
-    private String name;
+    @Parameters(paramLabel = "STACK", arity = "0..*", description = "names of stacks of one repository")
+    private List<String> names = new ArrayList<>();
+
+    @Option(names = "--all", description = "every stack of the clone's repository that observes or has observed")
+    private boolean all;
 
     @Option(names = "--yes", description = "do not ask whether the pipeline is turned off")
     private boolean yes;
@@ -104,21 +115,58 @@ public final class CutoverCommand extends CliCommand {
         if (state != null && state.toString().equals("-")) {
             throw UserError.badInput("--state takes a file, because standard input is for your answers");
         }
+        if (all != names.isEmpty()) {
+            throw UserError.badInput("name the stacks, or pass --all instead");
+        }
+        if (state != null && names.size() != 1) {
+            throw UserError.badInput("--state has the state of one stack; name only that stack");
+        }
         try (KubernetesClient client = cluster.client()) {
-            ClusterStack stack = new ClusterStack(client, name, Duration.ofSeconds(timeout));
-            LocalEngine engine = new LocalEngine(stack.stack().getSpec().engine.name, user.environment());
+            Duration limit = Duration.ofSeconds(timeout);
+            List<ClusterStack> named = names.stream()
+                    .distinct()
+                    .sorted()
+                    .map(name -> new ClusterStack(client, name, limit))
+                    .toList();
+            requireOneRepository(named);
             clone.fetchLedger("Check your Git login.");
-            StackHistory history = StackHistory.of(clone.ledger(Optional.of(stack.rosterPin())), name);
+            History ledger = clone.ledger(Optional.of(ClusterStack.rosterPin(client)));
+            List<ClusterStack> stacks = all ? everObserved(client, ledger, limit) : named;
+            if (stacks.isEmpty()) {
+                terminal.say("No stack of this repository has ever observed, so none needs a cutover.");
+                return Exit.DONE;
+            }
+            LocalEngine engine = new LocalEngine(stacks.getFirst().stack().getSpec().engine.name, user.environment());
             return new Cutover(
-                            stack,
-                            new ThisMachine(stack, engine),
-                            new Cutover.Waivers(allowEmpty, skipCheckRun),
+                            new ThisMachine(stacks.getFirst(), engine),
+                            new ModeSwitch.Waivers(allowEmpty, skipCheckRun),
                             terminal)
-                    .run(history);
+                    .run(stacks, ledger);
         }
     }
 
-    private final class ThisMachine implements Cutover.Workplace {
+    private static void requireOneRepository(List<ClusterStack> stacks) {
+        List<String> repositories = stacks.stream()
+                .map(it -> it.stack().getSpec().repository)
+                .distinct()
+                .toList();
+        if (repositories.size() > 1) {
+            throw UserError.badInput("these stacks are in several repositories (" + String.join(", ", repositories)
+                    + "); cut over those of each repository in a clone of it");
+        }
+    }
+
+    private static List<ClusterStack> everObserved(KubernetesClient client, History ledger, Duration limit) {
+        return ClusterObjects.all(client, InfrastructureStack.class).stream()
+                .map(it -> it.getMetadata().getName())
+                .filter(name ->
+                        RecordedStack.lastObserving(name, ledger.proven()).isPresent())
+                .sorted()
+                .map(name -> new ClusterStack(client, name, limit))
+                .toList();
+    }
+
+    private final class ThisMachine implements Workplace {
         private final ClusterStack stack;
         private final LocalEngine engine;
 
@@ -141,7 +189,7 @@ public final class CutoverCommand extends CliCommand {
             // An installation that only observes has merged nothing, and so has no settings in its repository yet.
             return Optional.of(clone)
                     .filter(any -> folder == null && stack.repository().getSpec().settingsPath != null)
-                    .map(it -> LedgerSettings.of(it, terminal, Optional.of(stack.rosterPin())))
+                    .map(it -> LedgerSettings.of(it, terminal, Optional.of(ClusterStack.rosterPin(stack.client()))))
                     .filter(ledger -> !ledger.files(ledger.base()).documents().isEmpty())
                     .<SettingsRoute>map(ledger -> new PullRequestRoute(ledger, terminal, stack.limit()))
                     .orElseGet(() ->
@@ -150,7 +198,12 @@ public final class CutoverCommand extends CliCommand {
 
         @Override
         public Optional<InstallFolder> folder() {
-            return InstallFolder.find(stack.rosterPin(), user.environment());
+            return InstallFolder.find(ClusterStack.rosterPin(stack.client()), user.environment());
+        }
+
+        @Override
+        public Path checkout() {
+            return clone.folder();
         }
 
         @Override
@@ -175,7 +228,8 @@ public final class CutoverCommand extends CliCommand {
                     + (folder == null ? "" : " --dir " + ShellWord.of(folder))
                     + key.file().map(it -> " --key " + ShellWord.of(it)).orElse("")
                     + (state == null ? "" : " --state " + ShellWord.of(state));
-            return "holdpoint cutover " + name + givenFlags + clone.flags() + cluster.flags();
+            return "holdpoint cutover " + (all ? "--all" : String.join(" ", names)) + givenFlags + clone.flags()
+                    + cluster.flags();
         }
 
         @Override

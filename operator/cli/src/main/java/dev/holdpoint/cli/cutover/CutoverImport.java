@@ -21,24 +21,22 @@ record CutoverImport(ClusterStack cluster, UserTerminal terminal) {
     /** The reviewers read the reason, and a later run finds in it which state the import has. */
     private static final String REASON = "Cutover from observing to enforcing. The old backend has ";
 
-    /** Returns the import once it waits for a person, or has stored the state. */
-    InfrastructureChange advance(StateFile current) {
+    /** Returns the import while it is not approved. Waits until an approved one has stored the state. */
+    Optional<InfrastructureChange> advance(StateFile current) {
         String reason = REASON + StateMark.of(current) + ".";
         InfrastructureChange change = withdrawOthers(reason).orElseGet(() -> {
-            terminal.say("Importing " + current.summary());
+            terminal.say("Importing into " + cluster.name() + ": " + current.summary());
             return new StateImport(cluster.name(), Namespaces.AGENTS, null, reason).open(cluster.states(), current);
         });
         if (!isStoring(change) && ChangeState.phase(change) != Phase.Approved) {
-            StateImport.follow(
-                    cluster.states(), change, cluster.repository().getSpec().forge != null, cluster.limit(), terminal);
-        } else if (!cluster.await(() -> cluster.stored().isPresent())) {
+            return Optional.of(change);
+        }
+        if (!cluster.await(() -> cluster.stored().isPresent())) {
             throw UserError.unavailable(
                     "the import is approved, and has not stored the state yet; see `holdpoint status "
                             + ChangeIds.of(change) + "`");
         }
-        return cluster.states()
-                .change(Namespaces.AGENTS, change.getMetadata().getName())
-                .orElse(change);
+        return Optional.empty();
     }
 
     /** For a backend that has lost its resources. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.cutover;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.cli.ShellWord;
@@ -7,6 +8,8 @@ import dev.holdpoint.ports.state.StateBackend;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Says how to make a backend's state read-only. The lock is denied too where the backend allows that: an apply that gets the lock
@@ -15,41 +18,51 @@ import java.util.Optional;
 final class ReadOnlyAdvice {
     private ReadOnlyAdvice() {}
 
-    static List<String> of(StateBackend backend) {
-        List<String> lines = new ArrayList<>(
-                switch (backend.type()) {
-                    case "s3" -> s3(backend);
-                    case "gcs" -> gcs(backend);
-                    case "azurerm" -> azure(backend);
-                    case "remote" ->
-                        List.of("Lock the workspace under Settings > Locking, and disconnect it from version control: "
-                                + backend.address());
-                    default ->
-                        List.of("Leave everyone only the permission to read " + backend.address()
-                                + ", and none to write or lock it.");
-                });
+    static List<String> of(List<StateBackend> backends) {
+        List<String> lines = new ArrayList<>();
+        backends.stream()
+                .filter(it -> it.type().equals("s3"))
+                .collect(Collectors.groupingBy(it -> required(it, "bucket"), TreeMap::new, Collectors.toList()))
+                .forEach((bucket, states) -> lines.addAll(s3(bucket, states)));
+        backends.stream().filter(it -> !it.type().equals("s3")).forEach(it -> lines.addAll(other(it)));
         lines.add("Also revoke the pipeline's credentials that can change the infrastructure.");
         return lines;
     }
 
-    private static List<String> s3(StateBackend backend) {
+    private static List<String> other(StateBackend backend) {
+        return switch (backend.type()) {
+            case "gcs" -> gcs(backend);
+            case "azurerm" -> azure(backend);
+            case "remote" ->
+                List.of("Lock the workspace under Settings > Locking, and disconnect it from version control: "
+                        + backend.address());
+            default ->
+                List.of("Leave everyone only the permission to read " + backend.address()
+                        + ", and none to write or lock it.");
+        };
+    }
+
+    private static List<String> s3(String bucket, List<StateBackend> states) {
+        ObjectNode statement =
+                JsonNodeFactory.instance.objectNode().put("Effect", "Deny").put("Principal", "*");
+        statement.putArray("Action").add("s3:PutObject").add("s3:DeleteObject");
+        ArrayNode resources = statement.putArray("Resource");
+        states.stream().map(ReadOnlyAdvice::arn).forEach(it -> resources.add(it).add(it + ".tflock"));
+        return List.of(
+                "Add this statement to the policy of the bucket " + bucket + ":",
+                "  " + statement,
+                "If the backend locks with DynamoDB, also deny the pipeline dynamodb:PutItem on that table.");
+    }
+
+    private static String arn(StateBackend backend) {
         String region = argument(backend, "region").orElse("");
         String partition = region.startsWith("cn-") ? "aws-cn" : region.startsWith("us-gov-") ? "aws-us-gov" : "aws";
-        String bucket = required(backend, "bucket");
         String key = workspace(backend)
                         .map(name -> argument(backend, "workspace_key_prefix").orElse("env:") + "/" + name + "/")
                         .orElse("")
                         .replaceFirst("^/", "")
                 + required(backend, "key");
-        String object = "arn:" + partition + ":s3:::" + bucket + "/" + key;
-        ObjectNode statement =
-                JsonNodeFactory.instance.objectNode().put("Effect", "Deny").put("Principal", "*");
-        statement.putArray("Action").add("s3:PutObject").add("s3:DeleteObject");
-        statement.putArray("Resource").add(object).add(object + ".tflock");
-        return List.of(
-                "Add this statement to the policy of the bucket " + bucket + ":",
-                "  " + statement,
-                "If the backend locks with DynamoDB, also deny the pipeline dynamodb:PutItem on that table.");
+        return "arn:" + partition + ":s3:::" + required(backend, "bucket") + "/" + key;
     }
 
     private static List<String> gcs(StateBackend backend) {

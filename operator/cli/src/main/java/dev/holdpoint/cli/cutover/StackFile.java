@@ -13,6 +13,7 @@ import dev.holdpoint.settings.edit.SettingsYaml;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -55,18 +56,36 @@ record StackFile(
         }
     }
 
-    /** Writes and signs the next version. Keeps one that the file has already, with its signatures. */
-    void sign(Supplier<UserKey> key) {
-        requireNoOtherEdits();
-        if (!isWritten()) {
-            editor.revise(enforcing(), key.get());
-        } else if (!editor.missing().isEmpty() && !editor.isSignedBy(key.get())) {
-            editor.sign(key.get());
+    String name() {
+        return applied.getMetadata().getName();
+    }
+
+    /** Writes the next versions, and signs them at once. Keeps a version that a file has already, with its signatures. */
+    static void sign(List<StackFile> files, Supplier<UserKey> key) {
+        files.forEach(StackFile::requireNoOtherEdits);
+        files.stream().filter(it -> !it.isWritten()).forEach(it -> it.editor.draft(it.enforcing()));
+        List<DocumentEditor> open = files.stream()
+                .map(StackFile::editor)
+                .filter(it -> !it.missing().isEmpty())
+                .toList();
+        if (!open.isEmpty()) {
+            UserKey own = key.get();
+            List<DocumentEditor> unsigned =
+                    open.stream().filter(it -> !it.isSignedBy(own)).toList();
+            if (!unsigned.isEmpty()) {
+                DocumentEditor.signAll(unsigned, own);
+            }
         }
     }
 
     private boolean isWritten() {
         return SettingsSet.same(editor.object(), enforcing());
+    }
+
+    static boolean hasSecretArguments(StackSpec spec) {
+        return spec.secrets != null
+                && spec.secrets.planEnv != null
+                && spec.secrets.planEnv.stream().anyMatch(it -> it.name.startsWith(StateBackend.SECRET_PREFIX));
     }
 
     /** Plans no longer get the backend's credentials. */
@@ -76,9 +95,8 @@ record StackFile(
         spec.observe = null;
         spec.existingState = existingState.orElse(null);
         StackSecrets secrets = spec.secrets;
-        if (secrets != null
-                && secrets.planEnv != null
-                && secrets.planEnv.removeIf(it -> it.name.startsWith(StateBackend.SECRET_PREFIX))) {
+        if (hasSecretArguments(spec)) {
+            secrets.planEnv.removeIf(it -> it.name.startsWith(StateBackend.SECRET_PREFIX));
             secrets.planEnv = secrets.planEnv.isEmpty() ? null : secrets.planEnv;
             spec.secrets = SettingsYaml.tree(secrets).isEmpty() ? null : secrets;
         }

@@ -56,6 +56,11 @@ public record DoctorChecks(KubernetesClient client, Clock clock) {
         public static Finding ill(String what, String remedy) {
             return new Finding(false, false, what, Optional.of(remedy));
         }
+
+        /** The same, with its subject in front. */
+        public Finding about(String subject) {
+            return new Finding(well, beforeProduction, subject + ": " + what, remedy);
+        }
     }
 
     /**

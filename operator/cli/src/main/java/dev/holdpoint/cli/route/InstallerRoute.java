@@ -109,23 +109,30 @@ public final class InstallerRoute implements SettingsRoute {
     @Override
     public boolean deliver(String title, List<DocumentEditor> editors) {
         SettingsBuffer.save(editors.stream().map(DocumentEditor::buffer).toList());
-        boolean complete = true;
-        for (DocumentEditor editor : editors) {
-            List<String> missing = editor.missing();
-            HasMetadata next = editor.object();
-            String version = "Version " + SettingsSet.version(next) + " in " + editor.file();
-            if (missing.isEmpty()) {
-                apply(next);
-                await(next);
-                terminal.say(version + " is applied. Commit the file.");
-            } else {
-                complete = false;
-                terminal.say(version + " is not applied yet: " + String.join("; ", missing) + ".");
-                terminal.say("Commit and push the file. Each signer reads it, and runs this on their copy:");
-                terminal.say("  " + editor.signCommand());
-            }
+        List<DocumentEditor> signed =
+                editors.stream().filter(it -> it.missing().isEmpty()).toList();
+        signed.forEach(it -> apply(it.object()));
+        signed.forEach(it -> await(it.object()));
+        if (!signed.isEmpty()) {
+            // The ledger counts whole seconds, and a change must be opened later than its lift.
+            Poller.pause(Duration.ofSeconds(1));
         }
-        return complete;
+        signed.forEach(it -> terminal.say(version(it) + " is applied. Commit the file."));
+        List<DocumentEditor> open =
+                editors.stream().filter(it -> !signed.contains(it)).toList();
+        open.forEach(it -> terminal.say(version(it) + " is not applied yet: " + String.join("; ", it.missing()) + "."));
+        if (!open.isEmpty()) {
+            terminal.say(
+                    open.size() == 1
+                            ? "Commit and push the file. Each signer reads it, and runs this on their copy:"
+                            : "Commit and push the files. Each signer reads them, and runs this on their copy:");
+            terminal.say("  " + DocumentEditor.signCommand(open));
+        }
+        return open.isEmpty();
+    }
+
+    private static String version(DocumentEditor editor) {
+        return "Version " + SettingsSet.version(editor.object()) + " in " + editor.file();
     }
 
     @Override
@@ -171,8 +178,6 @@ public final class InstallerRoute implements SettingsRoute {
             throw UserError.unavailable("the " + word(next) + " is applied, but not in force after "
                     + timeout.toSeconds() + " s. Check `holdpoint doctor`, then run this command again");
         }
-        // The ledger counts whole seconds, and a change must be opened later than its lift.
-        Poller.pause(Duration.ofSeconds(1));
     }
 
     /** The status lists a new lift once the ledger has it. */

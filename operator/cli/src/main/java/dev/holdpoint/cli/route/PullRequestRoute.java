@@ -153,7 +153,7 @@ public final class PullRequestRoute implements SettingsRoute {
             return false;
         }
         new SigningPrompt(terminal).confirm(proposal);
-        unsigned.forEach(it -> it.sign(own.orElseThrow()));
+        DocumentEditor.signAll(unsigned, own.orElseThrow());
         terminal.say("Signed with " + own.orElseThrow().file() + ".");
         return true;
     }
@@ -215,6 +215,11 @@ public final class PullRequestRoute implements SettingsRoute {
         }
         if (proposal.waits()) {
             terminal.say("No signature is missing. Merge the pull request; it comes into force 24 hours later.");
+            return false;
+        }
+        if (proposal.onlyObserves()) {
+            terminal.say(
+                    "No signature is missing. Merge the pull request yourself, because Holdpoint only observes. It then comes into force.");
             return false;
         }
         terminal.say("No signature is missing. Waiting for Holdpoint to merge it, under the branch's rules ...");

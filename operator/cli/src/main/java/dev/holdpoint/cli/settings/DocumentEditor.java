@@ -67,15 +67,29 @@ public record DocumentEditor(SettingsBuffer buffer, int index, ApproverRoster pe
     }
 
     public void sign(UserKey key) {
-        new SettingsSigner(key.file()).sign(List.of(buffer), at -> at == index, any -> {});
+        signAll(List.of(this), key);
+    }
+
+    /** Starts the signing program once, so the user types a passphrase once. */
+    public static void signAll(List<DocumentEditor> editors, UserKey key) {
+        new SettingsSigner(key.file())
+                .sign(
+                        editors.stream().map(DocumentEditor::buffer).distinct().toList(),
+                        (file, at) -> editors.stream().anyMatch(it -> it.buffer.equals(file) && it.index == at),
+                        any -> {});
     }
 
     /** Takes this object's spec, with the user's signature in place of all others. */
     public void revise(HasMetadata next, UserKey key) {
+        draft(next);
+        sign(key);
+    }
+
+    /** Takes this object's spec, without any signature. */
+    public void draft(HasMetadata next) {
         HasMetadata bound =
                 rosterPin.map(pin -> new CanonicalSettings().boundTo(pin, next)).orElse(next);
         replace(new CanonicalSettings().unsigned(bound, SettingsSet.version(next)));
-        sign(key);
     }
 
     /** Takes this object's spec and signatures as they are. */
@@ -84,7 +98,20 @@ public record DocumentEditor(SettingsBuffer buffer, int index, ApproverRoster pe
     }
 
     public String signCommand() {
-        return "holdpoint settings sign -f " + ShellWord.of(file());
+        return signCommand(List.of(this));
+    }
+
+    /** Names the file of these documents, or else the folder that contains all their files. */
+    public static String signCommand(List<DocumentEditor> editors) {
+        return "holdpoint settings sign -f "
+                + ShellWord.of(editors.stream()
+                        .map(DocumentEditor::file)
+                        .reduce(DocumentEditor::commonPath)
+                        .orElseThrow());
+    }
+
+    private static Path commonPath(Path one, Path other) {
+        return other.startsWith(one) ? one : commonPath(one.toAbsolutePath().getParent(), other.toAbsolutePath());
     }
 
     private EditSigners signers() {

@@ -17,8 +17,8 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Adds one person's signature to documents of settings files. */
@@ -29,7 +29,7 @@ public record SettingsSigner(Path key, String program) {
 
     /** Signs every document, and then writes the files. */
     public List<Signed> signAndSave(List<SettingsBuffer> files, Consumer<SshPublicKey> accept) {
-        List<Signed> signed = sign(files, any -> true, accept);
+        List<Signed> signed = sign(files, (file, index) -> true, accept);
         SettingsBuffer.save(files);
         return signed;
     }
@@ -37,15 +37,16 @@ public record SettingsSigner(Path key, String program) {
     /**
      * Signs in memory.
      *
-     * @param chosen by their index in a file; the key never sees the others
+     * @param chosen by their file and their index in it; the key never sees the others
      * @param accept throws if this key must not sign
      */
-    public List<Signed> sign(List<SettingsBuffer> files, IntPredicate chosen, Consumer<SshPublicKey> accept) {
+    public List<Signed> sign(
+            List<SettingsBuffer> files, BiPredicate<SettingsBuffer, Integer> chosen, Consumer<SshPublicKey> accept) {
         List<SettingsDocument> documents = new ArrayList<>();
         for (SettingsBuffer file : files) {
             List<HasMetadata> objects = file.objects();
             IntStream.range(0, objects.size())
-                    .filter(chosen)
+                    .filter(i -> chosen.test(file, i))
                     .forEach(i -> documents.add(checked(file.file(), objects.get(i))));
         }
         List<Signed> signed = DocumentSignatures.add(documents, new KeygenSigner(key, program), accept)
@@ -54,7 +55,7 @@ public record SettingsSigner(Path key, String program) {
         for (SettingsBuffer file : files) {
             Map<Integer, SettingsDocument> next = new HashMap<>();
             IntStream.range(0, file.documents().size())
-                    .filter(chosen)
+                    .filter(i -> chosen.test(file, i))
                     .forEach(i -> next.put(i, results.next().document()));
             file.replace(next);
         }

@@ -91,8 +91,13 @@ public final class ImportBatch {
         if (!imports.isEmpty()) {
             terminal.say("");
             terminal.say("Planning the imports. From now on, do not apply these stacks with their old states.");
-            printApproval(follow(imports));
         }
+        return review(imports);
+    }
+
+    /** Waits for the reviews of open imports, given by stack, and prints the command that approves them. */
+    public Outcome review(Map<String, InfrastructureChange> imports) {
+        printApproval(follow(imports));
         return new Outcome(exit, left);
     }
 

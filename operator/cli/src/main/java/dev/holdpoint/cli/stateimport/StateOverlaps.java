@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Finds states that share a resource. The cluster compares an import only with stored states, so it misses those approved together. */
-final class StateOverlaps {
+public final class StateOverlaps {
     private StateOverlaps() {}
 
     /** Why each such stack cannot be imported. Both stacks are named, because either state may be the wrong one. */
-    static Map<String, String> among(Map<String, StateFile> states) {
+    public static Map<String, String> among(Map<String, StateFile> states) {
         Map<List<String>, String> owners = new HashMap<>();
         Map<String, String> problems = new TreeMap<>();
         states.forEach((stack, file) -> file.state().resources().values().forEach(resource -> {

@@ -11,6 +11,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.StackCheckStatus;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.api.StackState;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.TestUser;
@@ -21,6 +22,8 @@ import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.ports.run.StackCheck;
+import dev.holdpoint.ports.state.StateHead;
+import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.settings.edit.SettingsYaml;
 import dev.holdpoint.testing.GitShop;
@@ -36,6 +39,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -51,7 +55,8 @@ final class ObservedShop implements AutoCloseable {
             #!/bin/sh
             if [ -f "$HOME/denied" ]; then echo "Error: $1 got AccessDenied" >&2; exit 1; fi
             if [ "$1" = init ]; then mkdir .terraform; cp backend.tf.json .terraform/terraform.tfstate; exit 1; fi
-            grep -q '"key":"prod.tfstate"' .terraform/terraform.tfstate && [ -z "$TF_DATA_DIR" ] && cat "$HOME/backend"
+            key=$(sed 's/.*"key":"//; s/".*//; s/^prod.tfstate$/backend/' .terraform/terraform.tfstate)
+            [ -z "$TF_DATA_DIR" ] && cat "$HOME/$key"
             """;
 
     final ShopWorld world;
@@ -154,6 +159,44 @@ final class ObservedShop implements AutoCloseable {
         return folder.stacks().resolve("shop.yaml");
     }
 
+    /** Adds an observing stack, whose backend has a state of its own. */
+    void add(String name, Consumer<StackSpec> edit) throws IOException {
+        InfrastructureStack stack = world.shop.stack(1);
+        stack.getMetadata().setName(name);
+        stack.getSpec().path = name;
+        stack.getSpec().accounts = null;
+        stack.getSpec().observe.config = List.of(argument("bucket", "shop-state"), argument("key", name + ".tfstate"));
+        edit.accept(stack.getSpec());
+        world.git.append(world.shop.settings(stack, "ada", "ben"));
+        world.neighbour(name);
+        world.kube.client().resource(stack).update();
+        Files.writeString(folder.stacks().resolve(name + ".yaml"), SettingsInGit.yaml(stack));
+        Files.writeString(
+                backend(name), state(3).replace(LINEAGE, UUID.randomUUID().toString()));
+    }
+
+    Path backend(String stack) {
+        return ada.home().resolve(stack.equals(Shop.STACK) ? "backend" : stack + ".tfstate");
+    }
+
+    /** Stores the backend's state, as an approved import does. */
+    void store(String stack) throws IOException {
+        byte[] state = Files.readAllBytes(backend(stack));
+        StateHead head = StateHead.read(state).orElseThrow();
+        StateStore store = world.ports().stateStore();
+        StackState held = store.claim(store.find(stack).orElseThrow(), new StateStore.Claim("pod", 1, "agents/import"))
+                .orElseThrow();
+        store.release(
+                store.write(held, "pod", new StateStore.NewState(state, head.lineage(), head.serial(), true))
+                        .orElseThrow(),
+                "pod",
+                false);
+    }
+
+    List<InfrastructureStack> stacks() {
+        return world.kube.client().resources(InfrastructureStack.class).list().getItems();
+    }
+
     /** The pipeline writes this version. */
     void backendHas(long serial) throws IOException {
         Files.writeString(ada.home().resolve("backend"), state(serial));
@@ -218,7 +261,7 @@ final class ObservedShop implements AutoCloseable {
             if (writes.stream().anyMatch(it -> it.endsWith("/changerepositories/infra"))) {
                 auditForge();
             }
-            if (writes.stream().anyMatch(it -> it.endsWith("/infrastructurestacks/" + Shop.STACK))) {
+            if (writes.stream().anyMatch(it -> it.contains("/infrastructurestacks/"))) {
                 reconcile();
             }
         }
@@ -231,9 +274,12 @@ final class ObservedShop implements AutoCloseable {
         world.kube.client().resource(repository).updateStatus();
     }
 
-    private void reconcile() {
+    void reconcile() {
         new SettingsInGit(world).deliver();
-        InfrastructureStack stack = stack();
+        stacks().forEach(this::answerCheck);
+    }
+
+    private void answerCheck(InfrastructureStack stack) {
         StackCheck.request(stack)
                 .filter(any -> StackCheck.answer(stack).isEmpty())
                 .ifPresent(request -> {

@@ -3,12 +3,13 @@ package dev.holdpoint.cli.cutover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.ports.state.StateBackend;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class ReadOnlyAdviceTest {
     private static String advice(String type, String workspace, Map<String, String> config) {
-        return String.join("\n", ReadOnlyAdvice.of(new StateBackend(type, config, workspace)));
+        return String.join("\n", ReadOnlyAdvice.of(List.of(new StateBackend(type, config, workspace))));
     }
 
     @Test

@@ -1,0 +1,33 @@
+package dev.holdpoint.cli.cutover;
+
+import dev.holdpoint.cli.folder.InstallFolder;
+import dev.holdpoint.cli.route.SettingsRoute;
+import dev.holdpoint.cli.settings.DocumentEditor;
+import dev.holdpoint.cli.settings.UserKey;
+import dev.holdpoint.ports.state.StateBackend;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The machine of the user who runs a cutover, and their answers. */
+interface Workplace {
+    BackendState pull(StateBackend backend);
+
+    SettingsRoute route();
+
+    Optional<InstallFolder> folder();
+
+    /** A folder in the user's clone. */
+    Path checkout();
+
+    UserKey key(DocumentEditor editor);
+
+    boolean confirms(String question);
+
+    /** The engine to name in a printed command. */
+    String engine();
+
+    /** The command that continues this cutover. */
+    String again();
+
+    String clusterFlags();
+}
