@@ -17,6 +17,13 @@ aws_db_instance:
   exposures: {publicly_accessible: {unsafe: "true"}}
   identity: [identifier]
   restore: a snapshot or a point in time, into a new instance; note engine version and parameter group
+  routine: [
+    allocated_storage, allow_major_version_upgrade, apply_immediately, auto_minor_version_upgrade, backup_window, blue_green_update,
+    ca_cert_identifier, copy_tags_to_snapshot, database_insights_mode, dedicated_log_volume, enabled_cloudwatch_logs_exports,
+    engine_lifecycle_support, engine_version, final_snapshot_identifier, iam_database_authentication_enabled, instance_class, iops,
+    maintenance_window, manage_master_user_password, max_allocated_storage, monitoring_interval, monitoring_role_arn, option_group_name,
+    parameter_group_name, password, password_wo_version, performance_insights_enabled, performance_insights_retention_period,
+    storage_throughput, storage_type, vpc_security_group_ids]
 aws_rds_cluster:
   holds: data
   serves: [replication_source_identifier, global_cluster_identifier, snapshot_identifier, s3_import.bucket_name, restore_to_point_in_time.source_cluster_identifier, restore_to_point_in_time.source_cluster_resource_id]
@@ -30,8 +37,26 @@ aws_rds_cluster:
     replication_source_identifier: {safe: present}
   identity: [cluster_identifier]
   restore: a cluster snapshot or a point in time, into a new cluster
-aws_rds_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier], restore: a cluster snapshot}
-aws_rds_cluster_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [identifier]}
+  routine: [
+    allocated_storage, allow_major_version_upgrade, apply_immediately, ca_certificate_identifier, copy_tags_to_snapshot,
+    database_insights_mode, db_cluster_instance_class, db_cluster_parameter_group_name, db_instance_parameter_group_name,
+    enabled_cloudwatch_logs_exports, engine_lifecycle_support, engine_version, final_snapshot_identifier,
+    iam_database_authentication_enabled, iops, manage_master_user_password, master_password, master_password_wo_version,
+    monitoring_interval, monitoring_role_arn, performance_insights_enabled, performance_insights_retention_period, preferred_backup_window,
+    preferred_maintenance_window, scaling_configuration, serverlessv2_scaling_configuration, storage_type, vpc_security_group_ids]
+aws_rds_global_cluster:
+  holds: data
+  protections: {deletion_protection: {safe: "true"}}
+  identity: [global_cluster_identifier]
+  restore: a cluster snapshot
+  routine: [engine_version]
+aws_rds_cluster_instance:
+  holds: compute
+  exposures: {publicly_accessible: {unsafe: "true"}}
+  identity: [identifier]
+  routine: [
+    apply_immediately, auto_minor_version_upgrade, ca_cert_identifier, db_parameter_group_name, engine_version, instance_class,
+    monitoring_interval, monitoring_role_arn, performance_insights_enabled, preferred_maintenance_window, promotion_tier]
 aws_rds_shard_group: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [db_shard_group_identifier]}
 aws_rds_instance_state: {holds: nothing, acts: {state: {unsafe: stopped}}, beyond: "true", identity: [identifier]}
 aws_db_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_snapshot_identifier], restore: "a copy of it in another region or account"}
@@ -53,8 +78,17 @@ aws_docdb_cluster:
   backups: {skip_final_snapshot: {safe: "false"}, backup_retention_period: {safe: increasing, floor: 1}}
   identity: [cluster_identifier]
   restore: a cluster snapshot
+  routine: [
+    allow_major_version_upgrade, apply_immediately, db_cluster_parameter_group_name, enabled_cloudwatch_logs_exports, engine_version,
+    final_snapshot_identifier, manage_master_user_password, master_password, master_password_wo_version, preferred_backup_window,
+    preferred_maintenance_window, serverless_v2_scaling_configuration, storage_type, vpc_security_group_ids]
 aws_docdb_cluster_snapshot: {holds: data, identity: [db_cluster_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
-aws_docdb_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier], restore: a cluster snapshot}
+aws_docdb_global_cluster:
+  holds: data
+  protections: {deletion_protection: {safe: "true"}}
+  identity: [global_cluster_identifier]
+  restore: a cluster snapshot
+  routine: [engine_version]
 aws_docdb_cluster_instance: {holds: compute, identity: [identifier]}
 aws_docdbelastic_cluster: {holds: data, backups: {backup_retention_period: {safe: increasing, floor: 1}}, identity: [name], restore: a snapshot}
 aws_neptune_cluster:
@@ -64,8 +98,17 @@ aws_neptune_cluster:
   backups: {skip_final_snapshot: {safe: "false"}, backup_retention_period: {safe: increasing, floor: 1}}
   identity: [cluster_identifier]
   restore: a cluster snapshot
+  routine: [
+    allow_major_version_upgrade, apply_immediately, copy_tags_to_snapshot, enable_cloudwatch_logs_exports, engine_version,
+    final_snapshot_identifier, neptune_cluster_parameter_group_name, neptune_instance_parameter_group_name, preferred_backup_window,
+    preferred_maintenance_window, serverless_v2_scaling_configuration, storage_type, vpc_security_group_ids]
 aws_neptune_cluster_snapshot: {holds: data, identity: [db_cluster_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
-aws_neptune_global_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [global_cluster_identifier], restore: a cluster snapshot}
+aws_neptune_global_cluster:
+  holds: data
+  protections: {deletion_protection: {safe: "true"}}
+  identity: [global_cluster_identifier]
+  restore: a cluster snapshot
+  routine: [engine_version]
 aws_neptunegraph_graph: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [graph_name], restore: a snapshot}
 aws_neptune_cluster_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [identifier]}
 aws_redshift_cluster:
@@ -79,13 +122,21 @@ aws_redshift_cluster:
   restore: a cluster snapshot
   expires:
     - {after: manual_snapshot_retention_period}
+  routine: [
+    allow_version_upgrade, apply_immediately, cluster_parameter_group_name, cluster_type, cluster_version, final_snapshot_identifier,
+    maintenance_track_name, manage_master_password, master_password, master_password_wo_version, multi_az, node_type, number_of_nodes,
+    preferred_maintenance_window, vpc_security_group_ids]
 aws_redshift_endpoint_access: {holds: routing, serves: [cluster_identifier]}
 aws_redshift_cluster_snapshot: {holds: data, acts: {manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_identifier], restore: "nothing; a copy that is deleted is gone", expires: [{after: manual_snapshot_retention_period}]}
 aws_redshift_snapshot_copy: {holds: nothing, protects: {holds: data, by: cluster_identifier}, backups: {retention_period: {safe: increasing, floor: 1}}}
 aws_redshift_data_share_authorization: {holds: identity, exposures: {consumer_identifier: {unsafe: "*"}}}
 aws_redshiftdata_statement: {holds: actor, acts: {sql: {unsafe: "*"}}, beyond: "true", configures: cluster_identifier}
 aws_redshiftserverless_snapshot: {holds: data, acts: {retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_name], restore: "nothing; a copy that is deleted is gone", expires: [{after: retention_period}]}
-aws_redshiftserverless_namespace: {holds: data, identity: [namespace_name], restore: a snapshot or recovery point}
+aws_redshiftserverless_namespace:
+  holds: data
+  identity: [namespace_name]
+  restore: a snapshot or recovery point
+  routine: [admin_user_password, admin_user_password_wo_version, log_exports, manage_admin_password]
 aws_redshiftserverless_workgroup: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [workgroup_name]}
 aws_dynamodb_table:
   holds: data
@@ -99,28 +150,94 @@ aws_dynamodb_table:
   expires:
     - {in: ttl, when: {enabled: "true"}, only: attribute_name}
     - {in: TimeToLiveSpecification, when: {Enabled: "true"}, only: AttributeName}
+  routine: [
+    attribute, billing_mode, global_secondary_index, on_demand_throughput, read_capacity, stream_enabled, table_class, warm_throughput,
+    write_capacity]
 aws_dynamodb_global_table: {holds: data, identity: [name], restore: "another replica, or a backup"}
 aws_dynamodb_table_replica: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {point_in_time_recovery: {safe: "true"}}, restore: "another replica, or a backup"}
 aws_dynamodb_table_item: {holds: data, restore: "a point in time or a backup of its table, into a new table"}
 aws_dynamodb_table_export: {holds: nothing, exposures: {s3_bucket: {unsafe: "*"}}}
 aws_dynamodb_resource_policy: {holds: identity, policies: [policy]}
-aws_elasticache_replication_group: {holds: data, serves: [global_replication_group_id, snapshot_name, snapshot_arns], protections: {at_rest_encryption_enabled: {safe: "true"}}, standards: {transit_encryption_enabled: {safe: "true"}, transit_encryption_mode: {safe: required}, automatic_failover_enabled: {safe: "true"}, auth_token: {safe: present}}, backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_identifier: {safe: present}}, identity: [replication_group_id], restore: a snapshot}
-aws_elasticache_cluster: {holds: data, serves: [snapshot_name, snapshot_arns], backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_identifier: {safe: present}}, identity: [cluster_id], restore: a snapshot}
-aws_elasticache_serverless_cache: {holds: data, serves: [snapshot_arns_to_restore], backups: {snapshot_retention_limit: {safe: increasing, floor: 1}}, identity: [name], restore: a snapshot}
+aws_elasticache_replication_group:
+  holds: data
+  serves: [global_replication_group_id, snapshot_name, snapshot_arns]
+  protections: {at_rest_encryption_enabled: {safe: "true"}}
+  standards: {transit_encryption_enabled: {safe: "true"}, transit_encryption_mode: {safe: required}, automatic_failover_enabled: {safe: "true"}, auth_token: {safe: present}}
+  backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_identifier: {safe: present}}
+  identity: [replication_group_id]
+  restore: a snapshot
+  routine: [
+    apply_immediately, auth_token, auth_token_update_strategy, auto_minor_version_upgrade, engine, engine_version,
+    final_snapshot_identifier, log_delivery_configuration, maintenance_window, multi_az_enabled, node_type, notification_topic_arn,
+    num_cache_clusters, num_node_groups, parameter_group_name, replicas_per_node_group, security_group_ids, snapshot_window]
+aws_elasticache_cluster:
+  holds: data
+  serves: [snapshot_name, snapshot_arns]
+  backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_identifier: {safe: present}}
+  identity: [cluster_id]
+  restore: a snapshot
+  routine: [
+    apply_immediately, auto_minor_version_upgrade, engine, engine_version, final_snapshot_identifier, log_delivery_configuration,
+    maintenance_window, node_type, notification_topic_arn, num_cache_nodes, parameter_group_name, security_group_ids, snapshot_window]
+aws_elasticache_serverless_cache:
+  holds: data
+  serves: [snapshot_arns_to_restore]
+  backups: {snapshot_retention_limit: {safe: increasing, floor: 1}}
+  identity: [name]
+  restore: a snapshot
+  routine: [cache_usage_limits, daily_snapshot_time, engine, major_engine_version, security_group_ids]
 aws_elasticache_subnet_group: {holds: nothing, identity: [name]}
 aws_elasticache_parameter_group: {holds: nothing, standards: {parameter: {safe: "with maxmemory-policy=noeviction"}}, identity: [name]}
-aws_memorydb_cluster: {holds: data, serves: [snapshot_name, snapshot_arns], standards: {acl_name: {safe: not open-access}}, backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_name: {safe: present}}, identity: [name], restore: a snapshot}
+aws_memorydb_cluster:
+  holds: data
+  serves: [snapshot_name, snapshot_arns]
+  standards: {acl_name: {safe: not open-access}}
+  backups: {snapshot_retention_limit: {safe: increasing, floor: 1}, final_snapshot_name: {safe: present}}
+  identity: [name]
+  restore: a snapshot
+  routine: [
+    engine, engine_version, final_snapshot_name, maintenance_window, node_type, num_replicas_per_shard, num_shards, parameter_group_name,
+    security_group_ids, snapshot_window, sns_topic_arn]
 aws_memorydb_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 aws_opensearch_vpc_endpoint: {holds: routing, serves: [domain_arn]}
-aws_opensearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
+aws_opensearch_domain:
+  holds: data
+  standards: {domain_endpoint_options.enforce_https: {safe: "true"}}
+  policies: [access_policies]
+  identity: [domain_name]
+  restore: a manual snapshot
+  routine: [
+    auto_tune_options, cluster_config.dedicated_master_count, cluster_config.dedicated_master_enabled, cluster_config.dedicated_master_type,
+    cluster_config.instance_count, cluster_config.instance_type, cluster_config.warm_count, cluster_config.warm_type,
+    cluster_config.zone_awareness_config, cluster_config.zone_awareness_enabled, ebs_options.iops, ebs_options.throughput,
+    ebs_options.volume_size, ebs_options.volume_type, engine_version, log_publishing_options, off_peak_window_options, snapshot_options,
+    software_update_options, vpc_options.security_group_ids]
 aws_opensearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
 aws_opensearchserverless_collection: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
 aws_opensearchserverless_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, identity: [name]}
 aws_cloudsearch_domain: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
-aws_elasticsearch_domain: {holds: data, standards: {domain_endpoint_options.enforce_https: {safe: "true"}}, policies: [access_policies], identity: [domain_name], restore: a manual snapshot}
+aws_elasticsearch_domain:
+  holds: data
+  standards: {domain_endpoint_options.enforce_https: {safe: "true"}}
+  policies: [access_policies]
+  identity: [domain_name]
+  restore: a manual snapshot
+  routine: [
+    auto_tune_options, cluster_config.dedicated_master_count, cluster_config.dedicated_master_enabled, cluster_config.dedicated_master_type,
+    cluster_config.instance_count, cluster_config.instance_type, cluster_config.warm_count, cluster_config.warm_type,
+    cluster_config.zone_awareness_config, cluster_config.zone_awareness_enabled, ebs_options.iops, ebs_options.throughput,
+    ebs_options.volume_size, ebs_options.volume_type, elasticsearch_version, log_publishing_options, snapshot_options,
+    vpc_options.security_group_ids]
 aws_elasticsearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
 aws_keyspaces_keyspace: {holds: data, identity: [name]}
-aws_keyspaces_table: {holds: data, acts: {default_time_to_live: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, backups: {point_in_time_recovery.status: {safe: ENABLED}}, identity: [keyspace_name, table_name], restore: "a point in time within 35 days, where that was on", expires: [{after: default_time_to_live}, {after: DefaultTimeToLive}]}
+aws_keyspaces_table:
+  holds: data
+  acts: {default_time_to_live: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  backups: {point_in_time_recovery.status: {safe: ENABLED}}
+  identity: [keyspace_name, table_name]
+  restore: "a point in time within 35 days, where that was on"
+  expires: [{after: default_time_to_live}, {after: DefaultTimeToLive}]
+  routine: [capacity_specification]
 aws_timestreamwrite_database: {holds: data, identity: [database_name], restore: a backup that lies outside of it}
 aws_timestreamwrite_table: {holds: data, backups: {retention_properties.magnetic_store_retention_period_in_days: {safe: increasing, floor: 1}}, identity: [database_name, table_name], restore: "a backup that lies outside of it"}
 aws_timestreaminfluxdb_db_instance: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [name], restore: a backup that lies outside of it}
@@ -163,6 +280,10 @@ aws_s3_bucket:
       least: [ObjectSizeGreaterThan, NoncurrentVersionExpiration.NewerNoncurrentVersions]
       prefix: Prefix
       only: [TagFilters, ObjectSizeLessThan]
+  routine: [
+    acceleration_status, cors_rule, lifecycle_rule.abort_incomplete_multipart_upload_days,
+    lifecycle_rule.expiration.expired_object_delete_marker, lifecycle_rule.id, lifecycle_rule.noncurrent_version_transition,
+    lifecycle_rule.transition, logging]
 aws_s3_directory_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [bucket], restore: "a copy of its objects elsewhere"}
 aws_s3tables_table_bucket: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
 aws_s3tables_namespace: {holds: data, identity: [namespace], restore: a copy of its objects elsewhere}
@@ -175,8 +296,26 @@ aws_s3control_bucket: {holds: data, identity: [bucket], restore: a copy of its o
 aws_s3control_bucket_lifecycle_configuration: {holds: nothing, acts: {rule.expiration.days: {unsafe: "*"}, rule.expiration.date: {unsafe: "*"}}, identity: [bucket], configures: bucket, expires: [{in: rule, when: {status: [Enabled, absent]}, after: [expiration.days, expiration.date], prefix: filter.prefix, only: filter.tags}]}
 aws_media_store_container: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
 # The next release under a new name is an everyday change, and one that is deleted is a loss.
-aws_s3_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "a copy elsewhere; the provider deletes its earlier versions with it"}
-aws_s3_bucket_object: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "an earlier version, where its bucket keeps versions"}
+aws_s3_object:
+  holds: data
+  replace: new-version
+  overwrites: "true"
+  exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}
+  identity: [bucket, key]
+  restore: "a copy elsewhere; the provider deletes its earlier versions with it"
+  routine: [
+    cache_control, content, content_base64, content_disposition, content_encoding, content_language, content_type, etag, metadata, source,
+    source_hash, version_id]
+aws_s3_bucket_object:
+  holds: data
+  replace: new-version
+  overwrites: "true"
+  exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}
+  identity: [bucket, key]
+  restore: "an earlier version, where its bucket keeps versions"
+  routine: [
+    cache_control, content, content_base64, content_disposition, content_encoding, content_language, content_type, etag, metadata, source,
+    source_hash, version_id]
 aws_s3_object_copy: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "copying its source again, where that is still there"}
 aws_s3_bucket_acl:
   holds: nothing
@@ -202,6 +341,9 @@ aws_s3_bucket_lifecycle_configuration:
       least: [filter.object_size_greater_than, filter.and.object_size_greater_than, noncurrent_version_expiration.newer_noncurrent_versions]
       prefix: [prefix, filter.prefix, filter.and.prefix]
       only: [filter.tag, filter.and.tags, filter.object_size_less_than, filter.and.object_size_less_than]
+  routine: [
+    rule.abort_incomplete_multipart_upload, rule.expiration.expired_object_delete_marker, rule.id, rule.noncurrent_version_transition,
+    rule.transition, transition_default_minimum_object_size]
 aws_s3_bucket_versioning:
   holds: nothing
   protects: {holds: data, by: bucket, resets: "true"}
@@ -231,6 +373,7 @@ aws_s3_bucket_server_side_encryption_configuration:
   standards: {rule.apply_server_side_encryption_by_default.kms_master_key_id: {safe: present}}
   acts: {rule.apply_server_side_encryption_by_default.kms_master_key_id: {unsafe: "*"}}
   identity: [bucket]
+  routine: [rule.apply_server_side_encryption_by_default.sse_algorithm, rule.bucket_key_enabled]
 # It protects by a copy, and whoever owns the other bucket reads that.
 aws_s3_bucket_replication_configuration:
   holds: nothing
@@ -244,7 +387,12 @@ aws_s3_bucket_cors_configuration: {holds: nothing, identity: [bucket]}
 aws_s3_bucket_ownership_controls: {holds: nothing, standards: {rule.object_ownership: {safe: BucketOwnerEnforced}}, identity: [bucket]}
 aws_s3_bucket_website_configuration: {holds: routing, identity: [bucket]}
 aws_s3_access_point: {holds: routing, policies: [policy], identity: [name]}
-aws_efs_file_system: {holds: data, protections: {encrypted: {safe: "true"}, protection.replication_overwrite: {safe: ENABLED}}, identity: [creation_token], restore: a recovery point of AWS Backup}
+aws_efs_file_system:
+  holds: data
+  protections: {encrypted: {safe: "true"}, protection.replication_overwrite: {safe: ENABLED}}
+  identity: [creation_token]
+  restore: a recovery point of AWS Backup
+  routine: [lifecycle_policy, provisioned_throughput_in_mibps, throughput_mode]
 aws_efs_file_system_policy: {holds: identity, policies: [policy]}
 aws_efs_backup_policy: {holds: nothing, protects: {holds: data, by: file_system_id, resets: "true"}, backups: {backup_policy.status: {safe: ENABLED}}}
 aws_efs_replication_configuration: {holds: nothing, protects: {holds: data, by: source_file_system_id}}
@@ -253,13 +401,37 @@ aws_fsx_backup: {holds: data, restore: "nothing; a copy that is deleted is gone"
 aws_fsx_data_repository_association: {holds: routing, where: {delete_data_in_filesystem: {"true": data}}, protections: {delete_data_in_filesystem: {safe: "false"}}, identity: [file_system_id, file_system_path]}
 aws_fsx_openzfs_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 aws_fsx_openzfs_volume: {holds: data, identity: [name], restore: "a backup that lies outside of it"}
-aws_fsx_lustre_file_system: {holds: data, serves: [backup_id, import_path], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
-aws_fsx_ontap_file_system: {holds: data, backups: {automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
+aws_fsx_lustre_file_system:
+  holds: data
+  serves: [backup_id, import_path]
+  backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}
+  restore: a backup
+  routine: [daily_automatic_backup_start_time, storage_capacity, throughput_capacity, weekly_maintenance_start_time]
+aws_fsx_ontap_file_system:
+  holds: data
+  backups: {automatic_backup_retention_days: {safe: increasing, floor: 1}}
+  restore: a backup
+  routine: [daily_automatic_backup_start_time, storage_capacity, throughput_capacity, weekly_maintenance_start_time]
 aws_fsx_ontap_storage_virtual_machine: {holds: data, identity: [name], restore: nothing; its volumes go with it}
 aws_fsx_ontap_volume: {holds: data, backups: {skip_final_backup: {safe: "false"}}, identity: [name], restore: a backup}
-aws_fsx_openzfs_file_system: {holds: data, serves: [backup_id], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
-aws_fsx_windows_file_system: {holds: data, serves: [backup_id], backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}, restore: a backup}
-aws_ebs_volume: {holds: data, protections: {encrypted: {safe: "true"}}, backups: {final_snapshot: {safe: "true"}}, restore: a snapshot of the volume}
+aws_fsx_openzfs_file_system:
+  holds: data
+  serves: [backup_id]
+  backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}
+  restore: a backup
+  routine: [daily_automatic_backup_start_time, storage_capacity, throughput_capacity, weekly_maintenance_start_time]
+aws_fsx_windows_file_system:
+  holds: data
+  serves: [backup_id]
+  backups: {skip_final_backup: {safe: "false"}, automatic_backup_retention_days: {safe: increasing, floor: 1}}
+  restore: a backup
+  routine: [daily_automatic_backup_start_time, storage_capacity, throughput_capacity, weekly_maintenance_start_time]
+aws_ebs_volume:
+  holds: data
+  protections: {encrypted: {safe: "true"}}
+  backups: {final_snapshot: {safe: "true"}}
+  restore: a snapshot of the volume
+  routine: [iops, size, throughput, type]
 aws_ebs_volume_copy: {holds: data, restore: a snapshot of the volume}
 aws_ebs_snapshot: {holds: data, restore: "the Recycle Bin, where a rule of it covers the snapshot, or a copy"}
 aws_ebs_snapshot_copy: {holds: data, restore: "the Recycle Bin, where a rule covered it"}
@@ -277,7 +449,13 @@ aws_glacier_vault_lock: {holds: nothing, protects: {holds: data, by: vault_name}
 aws_storagegateway_cached_iscsi_volume: {holds: data, identity: [target_name], restore: a snapshot}
 aws_storagegateway_stored_iscsi_volume: {holds: data, identity: [target_name], restore: a snapshot}
 aws_storagegateway_gateway: {holds: data, identity: [gateway_name]}
-aws_ecr_repository: {holds: data, protections: {force_delete: {safe: "false"}}, standards: {image_tag_mutability: {safe: IMMUTABLE}}, identity: [name], restore: "pushing the images again, from a replica or from their builds"}
+aws_ecr_repository:
+  holds: data
+  protections: {force_delete: {safe: "false"}}
+  standards: {image_tag_mutability: {safe: IMMUTABLE}}
+  identity: [name]
+  restore: "pushing the images again, from a replica or from their builds"
+  routine: [image_scanning_configuration]
 aws_ecr_replication_configuration: {holds: nothing, exposures: {replication_configuration.rule.destination.registry_id: {unsafe: "*"}}}
 aws_ecr_repository_policy: {holds: identity, policies: [policy], identity: [repository]}
 aws_ecr_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, identity: [repository]}
@@ -291,17 +469,53 @@ aws_transfer_server: {holds: routing, exposures: {endpoint_type: {unsafe: PUBLIC
 aws_transfer_ssh_key: {holds: identity, credential: "true"}
 
 # streams, queues and logs
-aws_kinesis_stream: {holds: data, protections: {enforce_consumer_deletion: {safe: "false"}}, standards: {encryption_type: {safe: KMS}}, backups: {retention_period: {safe: increasing, floor: 24}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+aws_kinesis_stream:
+  holds: data
+  protections: {enforce_consumer_deletion: {safe: "false"}}
+  standards: {encryption_type: {safe: KMS}}
+  backups: {retention_period: {safe: increasing, floor: 24}}
+  identity: [name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [shard_count, shard_level_metrics, stream_mode_details]
 aws_kinesis_video_stream: {holds: data, backups: {data_retention_in_hours: {safe: increasing, floor: 1}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
 aws_kinesis_firehose_delivery_stream: {holds: actor, identity: [name]}
-aws_msk_cluster: {holds: data, standards: {encryption_info.encryption_in_transit.client_broker: {safe: TLS}}, exposures: {client_authentication.unauthenticated: {unsafe: "true"}, broker_node_group_info.connectivity_info.public_access.type: {unsafe: SERVICE_PROVIDED_EIPS}}, identity: [cluster_name], restore: "nothing; only those who sent the messages can send them again"}
+aws_msk_cluster:
+  holds: data
+  standards: {encryption_info.encryption_in_transit.client_broker: {safe: TLS}}
+  exposures: {client_authentication.unauthenticated: {unsafe: "true"}, broker_node_group_info.connectivity_info.public_access.type: {unsafe: SERVICE_PROVIDED_EIPS}}
+  identity: [cluster_name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [
+    broker_node_group_info.instance_type, broker_node_group_info.storage_info, enhanced_monitoring, kafka_version, logging_info,
+    number_of_broker_nodes, open_monitoring]
 aws_msk_serverless_cluster: {holds: data, identity: [cluster_name], restore: "nothing; only those who sent the messages can send them again"}
-aws_msk_topic: {holds: data, settings: [configs], identity: [cluster_arn, name], restore: "nothing; only those who sent the messages can send them again"}
+aws_msk_topic:
+  holds: data
+  settings: [configs]
+  identity: [cluster_arn, name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [partition_count]
 aws_kinesisanalyticsv2_application: {holds: data, identity: [name], restore: nothing; an application takes its snapshots along}
 aws_kinesisanalyticsv2_application_snapshot: {holds: data, identity: [application_name, snapshot_name], restore: "nothing; a copy that is deleted is gone"}
 aws_cloudwatch_event_archive: {holds: data, acts: {retention_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "nothing; only those who sent the messages can send them again", expires: [{after: retention_days}, {after: RetentionDays}]}
-aws_mq_broker: {holds: data, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [broker_name], restore: "nothing; only those who sent the messages can send them again"}
-aws_sqs_queue: {holds: data, standards: {kms_master_key_id: {safe: present}}, backups: {message_retention_seconds: {safe: increasing, floor: 60}}, policies: [policy], acts: {kms_master_key_id: {unsafe: "arn:*"}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+aws_mq_broker:
+  holds: data
+  exposures: {publicly_accessible: {unsafe: "true"}}
+  identity: [broker_name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [
+    apply_immediately, auto_minor_version_upgrade, engine_version, host_instance_type, logs, maintenance_window_start_time, security_groups]
+aws_sqs_queue:
+  holds: data
+  standards: {kms_master_key_id: {safe: present}}
+  backups: {message_retention_seconds: {safe: increasing, floor: 60}}
+  policies: [policy]
+  acts: {kms_master_key_id: {unsafe: "arn:*"}}
+  identity: [name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [
+    content_based_deduplication, delay_seconds, kms_data_key_reuse_period_seconds, max_message_size, receive_wait_time_seconds,
+    redrive_allow_policy, redrive_policy, sqs_managed_sse_enabled, visibility_timeout_seconds]
 aws_sqs_queue_policy: {holds: identity, policies: [policy]}
 aws_sns_topic: {holds: actor, standards: {kms_master_key_id: {safe: present}}, policies: [policy], identity: [name]}
 aws_sns_topic_policy: {holds: identity, policies: [policy]}
@@ -353,6 +567,7 @@ aws_kms_key:
   protections: {deletion_window_in_days: {safe: increasing, floor: 7}, enable_key_rotation: {safe: "true"}, is_enabled: {safe: "true"}}
   policies: [policy]
   restore: cancelling the deletion within its window; after it, all that was encrypted with it is lost
+  routine: [rotation_period_in_days]
 # On the day of valid_to, KMS deletes what the key is made of.
 aws_kms_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy], restore: cancelling its deletion within the waiting period, expires: [{after: valid_to}]}
 aws_kms_replica_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy], restore: cancelling its deletion within the waiting period, expires: [{after: valid_to}]}
@@ -375,10 +590,20 @@ aws_secretsmanager_secret:
   policies: [policy]
   identity: [name]
   restore: restoring it within its recovery window
-aws_secretsmanager_secret_version: {holds: secrets, replace: new-version, identity: [secret_id], restore: "its value, where somebody still has it"}
+aws_secretsmanager_secret_version:
+  holds: secrets
+  replace: new-version
+  identity: [secret_id]
+  restore: "its value, where somebody still has it"
+  routine: [secret_binary, secret_string, secret_string_wo_version]
 aws_secretsmanager_secret_policy: {holds: identity, policies: [policy]}
 aws_secretsmanager_secret_rotation: {holds: actor}
-aws_ssm_parameter: {holds: unknown, where: {type: {SecureString: secrets, String: nothing, StringList: nothing}}, protections: {type: {safe: SecureString}}, identity: [name]}
+aws_ssm_parameter:
+  holds: unknown
+  where: {type: {SecureString: secrets, String: nothing, StringList: nothing}}
+  protections: {type: {safe: SecureString}}
+  identity: [name]
+  routine: [allowed_pattern, insecure_value, tier, value, value_wo_version, version]
 # Only the public half is there; whoever has the other one may come in.
 aws_key_pair: {holds: identity, replace: new-version, standards: {public_key: {safe: unchanged}}, identity: [key_name]}
 aws_signer_signing_profile: {holds: keys, identity: [name]}
@@ -442,7 +667,15 @@ aws_organizations_policy: {holds: identity, policies: [content], identity: [name
 aws_ram_principal_association: {holds: identity, exposures: {principal: {unsafe: "*"}}}
 aws_ram_resource_share: {holds: identity, exposures: {allow_external_principals: {unsafe: "true"}}, identity: [name]}
 aws_organizations_policy_attachment: {holds: nothing, protects: {holds: identity, by: target_id}}
-aws_cognito_user_pool: {holds: data, protections: {deletion_protection: {safe: ACTIVE}}, standards: {mfa_configuration: {safe: "ON"}, admin_create_user_config.allow_admin_create_user_only: {safe: "true"}}, identity: [name], restore: "nothing; passwords cannot be exported, so each user has to set one again"}
+aws_cognito_user_pool:
+  holds: data
+  protections: {deletion_protection: {safe: ACTIVE}}
+  standards: {mfa_configuration: {safe: "ON"}, admin_create_user_config.allow_admin_create_user_only: {safe: "true"}}
+  identity: [name]
+  restore: "nothing; passwords cannot be exported, so each user has to set one again"
+  routine: [
+    email_configuration, email_verification_message, email_verification_subject, sms_authentication_message, sms_verification_message,
+    verification_message_template]
 aws_cognito_user: {holds: identity, identity: [user_pool_id, username]}
 aws_cognito_user_in_group: {holds: identity, privileges: {group_name: {unsafe: "*"}}}
 aws_cognito_user_pool_client: {holds: identity, identity: [name]}
@@ -559,6 +792,9 @@ aws_instance:
   exposures: {associate_public_ip_address: {unsafe: "true"}}
   acts: {instance_initiated_shutdown_behavior: {unsafe: terminate}}
   restore: a snapshot of its disks
+  routine: [
+    instance_type, monitoring, root_block_device.iops, root_block_device.tags, root_block_device.tags_all, root_block_device.throughput,
+    root_block_device.volume_size, root_block_device.volume_type, volume_tags, vpc_security_group_ids]
 aws_ec2_instance_state: {holds: nothing, acts: {state: {unsafe: stopped}}, beyond: "true", identity: [instance_id]}
 aws_ec2_instance_metadata_defaults: {holds: nothing, protects: {holds: compute, by: id, resets: "true"}, protections: {http_tokens: {safe: required}}}
 aws_spot_instance_request: {holds: compute, exposures: {associate_public_ip_address: {unsafe: "true"}}}
@@ -584,6 +820,7 @@ aws_eks_cluster:
   doors: [{in: vpc_config, sources: public_access_cidrs, when: {endpoint_public_access: ["true", absent]}, unless: [public_access_cidrs], endpoint: the cluster's public API endpoint}]
   identity: [name]
   restore: nothing; a cluster takes what runs in it along
+  routine: [enabled_cluster_log_types, upgrade_policy, version, vpc_config.endpoint_private_access]
 aws_eks_node_group: {holds: compute, identity: [cluster_name, node_group_name]}
 aws_eks_fargate_profile: {holds: compute, identity: [cluster_name, fargate_profile_name]}
 aws_eks_addon: {holds: compute, identity: [cluster_name, addon_name]}
@@ -691,6 +928,7 @@ aws_cloudformation_stack:
   beyond: "true"
   identity: [name]
   restore: nothing; a stack takes its resources along
+  routine: [notification_arns, outputs, parameters, timeout_in_minutes]
 aws_cloudformation_stack_set:
   holds: data
   privileges: {capabilities: {unsafe: ["CAPABILITY_*"]}}

@@ -2,6 +2,7 @@
 # What Azure resource types hold, which attributes protect them, and who can reach them.
 # Sources: the schemas of hashicorp/azurerm 4.74.0 and hashicorp/azuread 3.8.0, and plans that these made without a cloud; their
 # documentation and that of the services. azurerm_mariadb_server is of 3.x; azapi is from its documentation alone.
+# The updates that replace a node pool or a Redis database are from the documentation and source of azurerm 5.2.
 
 azurerm_resource_group: {holds: data, identity: [name], restore: nothing; a group takes its resources along}
 azurerm_management_lock: {holds: nothing, protects: {holds: data, by: scope}}
@@ -26,63 +27,199 @@ azurerm_blueprint_assignment: {holds: actor, acts: {version_id: {unsafe: "*"}, p
 "azurerm_*_policy_remediation": {holds: actor, acts: {policy_assignment_id: {unsafe: "*"}}, beyond: "true", identity: [name]}
 
 # databases
-azurerm_mssql_server: {holds: data, standards: {azuread_administrator.azuread_authentication_only: {safe: "true"}, azuread_administrator.object_id: {safe: unchanged}, azuread_administrator.login_username: {safe: "not ?*"}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name], restore: nothing; a server takes its databases and their backups along}
-azurerm_mssql_database: {holds: data, protections: {transparent_data_encryption_enabled: {safe: "true"}}, backups: {short_term_retention_policy.retention_days: {safe: increasing, floor: 1}, long_term_retention_policy: {safe: present}, geo_backup_enabled: {safe: "true"}, storage_account_type: {safe: Local < Zone < Geo < GeoZone}, long_term_retention_policy.weekly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.monthly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.yearly_retention: {safe: increasing, floor: 1}}, standards: {threat_detection_policy.state: {safe: Enabled}}, identity: [name], restore: "a point in time, while its server is there"}
-azurerm_mssql_managed_instance: {holds: data, exposures: {public_data_endpoint_enabled: {unsafe: "true"}}, backups: {storage_account_type: {safe: LRS < ZRS < GRS < GZRS}}, standards: {azure_active_directory_administrator.object_id: {safe: unchanged}}, identity: [name], restore: "a long-term backup of each database, where one was kept"}
+azurerm_mssql_server:
+  holds: data
+  standards: {azuread_administrator.azuread_authentication_only: {safe: "true"}, azuread_administrator.object_id: {safe: unchanged}, azuread_administrator.login_username: {safe: "not ?*"}}
+  exposures: {public_network_access_enabled: {unsafe: "true"}}
+  identity: [name]
+  restore: nothing; a server takes its databases and their backups along
+  routine: [administrator_login_password, administrator_login_password_wo_version, connection_policy, minimum_tls_version]
+azurerm_mssql_database:
+  holds: data
+  protections: {transparent_data_encryption_enabled: {safe: "true"}}
+  backups: {short_term_retention_policy.retention_days: {safe: increasing, floor: 1}, long_term_retention_policy: {safe: present}, geo_backup_enabled: {safe: "true"}, storage_account_type: {safe: Local < Zone < Geo < GeoZone}, long_term_retention_policy.weekly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.monthly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.yearly_retention: {safe: increasing, floor: 1}}
+  standards: {threat_detection_policy.state: {safe: Enabled}}
+  identity: [name]
+  restore: "a point in time, while its server is there"
+  routine: [
+    auto_pause_delay_in_minutes, elastic_pool_id, license_type, maintenance_configuration_name, max_size_gb, min_capacity,
+    read_replica_count, read_scale, sku_name, zone_redundant]
+azurerm_mssql_managed_instance:
+  holds: data
+  exposures: {public_data_endpoint_enabled: {unsafe: "true"}}
+  backups: {storage_account_type: {safe: LRS < ZRS < GRS < GZRS}}
+  standards: {azure_active_directory_administrator.object_id: {safe: unchanged}}
+  identity: [name]
+  restore: "a long-term backup of each database, where one was kept"
+  routine: [
+    administrator_login_password, license_type, maintenance_configuration_name, minimum_tls_version, sku_name, storage_size_in_gb, vcores,
+    zone_redundant_enabled]
 azurerm_mssql_server_extended_auditing_policy: {holds: nothing, backups: {retention_in_days: {safe: increasing, floor: 1, absent: forever}}}
 azurerm_mssql_database_extended_auditing_policy: {holds: nothing, backups: {retention_in_days: {safe: increasing, floor: 1, absent: forever}}}
 azurerm_mssql_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_mssql_job_step: {holds: actor, acts: {sql_script: {unsafe: "*"}, job_target_group_id: {unsafe: "*"}}, beyond: "true", identity: [job_id, name]}
 azurerm_mssql_job_schedule: {holds: actor, acts: {type: {unsafe: "*"}}}
-azurerm_postgresql_flexible_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 7}, geo_redundant_backup_enabled: {safe: "true"}}, standards: {high_availability.mode: {safe: present}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
+azurerm_postgresql_flexible_server:
+  holds: data
+  backups: {backup_retention_days: {safe: increasing, floor: 7}, geo_redundant_backup_enabled: {safe: "true"}}
+  standards: {high_availability.mode: {safe: present}}
+  exposures: {public_network_access_enabled: {unsafe: "true"}}
+  identity: [name]
+  restore: "its backups, which Azure keeps for five days after the server is gone"
+  disrupts:
+    - effect: a replica stops following its source for good
+      from: [Replica, "*AsyncReplica", absent]
+      changes: [replication_role]
+  routine: [
+    administrator_password, administrator_password_wo_version, auto_grow_enabled, high_availability, maintenance_window, sku_name,
+    storage_mb, storage_tier, version]
 azurerm_postgresql_flexible_server_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_postgresql_flexible_server_backup: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 azurerm_postgresql_flexible_server_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
-azurerm_postgresql_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 7}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
+azurerm_postgresql_server:
+  holds: data
+  backups: {backup_retention_days: {safe: increasing, floor: 7}}
+  exposures: {public_network_access_enabled: {unsafe: "true"}}
+  identity: [name]
+  restore: "its backups, which Azure keeps for five days after the server is gone"
+  routine: [administrator_login_password, auto_grow_enabled, sku_name, storage_mb]
 azurerm_postgresql_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_postgresql_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
-azurerm_mysql_flexible_server: {holds: data, backups: {backup_retention_days: {safe: increasing, floor: 1}}, exposures: {public_network_access: {unsafe: Enabled}}, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
+azurerm_mysql_flexible_server:
+  holds: data
+  backups: {backup_retention_days: {safe: increasing, floor: 1}}
+  exposures: {public_network_access: {unsafe: Enabled}}
+  identity: [name]
+  restore: "its backups, which Azure keeps for five days after the server is gone"
+  disrupts:
+    - effect: a replica stops following its source for good
+      from: [Replica, "*AsyncReplica", absent]
+      changes: [replication_role]
+  routine: [
+    administrator_password, administrator_password_wo_version, high_availability, maintenance_window, sku_name, storage.auto_grow_enabled,
+    storage.io_scaling_enabled, storage.iops, storage.size_gb, version]
 azurerm_mysql_flexible_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_mysql_flexible_server_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_mariadb_server: {holds: data, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
-azurerm_cosmosdb_account: {holds: data, backups: {backup.interval_in_minutes: {safe: decreasing}, backup.retention_in_hours: {safe: increasing, floor: 8}, backup.tier: {safe: not Continuous7Days}, backup.storage_redundancy: {safe: Local < Zone < Geo}}, exposures: {public_network_access_enabled: {unsafe: "true"}, ip_range_filter: {unsafe: "0.0.0.0"}}, doors: [{sources: ip_range_filter}], identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
-azurerm_cosmosdb_sql_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
-azurerm_cosmosdb_sql_container: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once", expires: [{after: [default_ttl, analytical_storage_ttl]}]}
-azurerm_cosmosdb_mongo_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
-azurerm_cosmosdb_mongo_collection: {holds: data, acts: {default_ttl_seconds: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once", expires: [{after: [default_ttl_seconds, analytical_storage_ttl]}]}
-azurerm_cosmosdb_cassandra_keyspace: {holds: data, identity: [name], restore: "a request to Azure's support, at once"}
-azurerm_cosmosdb_cassandra_table: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a request to Azure's support, at once", expires: [{after: [default_ttl, analytical_storage_ttl]}]}
-azurerm_cosmosdb_gremlin_database: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
-azurerm_cosmosdb_gremlin_graph: {holds: data, acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once", expires: [{after: [default_ttl, analytical_storage_ttl]}]}
-azurerm_cosmosdb_table: {holds: data, identity: [name], restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"}
+azurerm_cosmosdb_account:
+  holds: data
+  backups: {backup.interval_in_minutes: {safe: decreasing}, backup.retention_in_hours: {safe: increasing, floor: 8}, backup.tier: {safe: not Continuous7Days}, backup.storage_redundancy: {safe: Local < Zone < Geo}}
+  exposures: {public_network_access_enabled: {unsafe: "true"}, ip_range_filter: {unsafe: "0.0.0.0"}}
+  doors: [{sources: ip_range_filter}]
+  identity: [name]
+  restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
+  routine: [
+    automatic_failover_enabled, burst_capacity_enabled, capacity, consistency_policy, cors_rule, minimal_tls_version, mongo_server_version]
+azurerm_cosmosdb_sql_database:
+  holds: data
+  identity: [name]
+  restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
+  routine: [autoscale_settings, throughput]
+azurerm_cosmosdb_sql_container:
+  holds: data
+  acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  identity: [name]
+  restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
+  expires: [{after: [default_ttl, analytical_storage_ttl]}]
+  routine: [autoscale_settings, indexing_policy, throughput]
+azurerm_cosmosdb_mongo_database:
+  holds: data
+  identity: [name]
+  restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
+  routine: [autoscale_settings, throughput]
+azurerm_cosmosdb_mongo_collection:
+  holds: data
+  acts: {default_ttl_seconds: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  identity: [name]
+  restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
+  expires: [{after: [default_ttl_seconds, analytical_storage_ttl]}]
+  routine: [autoscale_settings, index, throughput]
+azurerm_cosmosdb_cassandra_keyspace: {holds: data, identity: [name], restore: "a request to Azure's support, at once", routine: [autoscale_settings, throughput]}
+azurerm_cosmosdb_cassandra_table:
+  holds: data
+  acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  identity: [name]
+  restore: "a request to Azure's support, at once"
+  expires: [{after: [default_ttl, analytical_storage_ttl]}]
+  routine: [autoscale_settings, throughput]
+azurerm_cosmosdb_gremlin_database:
+  holds: data
+  identity: [name]
+  restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
+  routine: [autoscale_settings, throughput]
+azurerm_cosmosdb_gremlin_graph:
+  holds: data
+  acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  identity: [name]
+  restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
+  expires: [{after: [default_ttl, analytical_storage_ttl]}]
+  routine: [autoscale_settings, throughput]
+azurerm_cosmosdb_table:
+  holds: data
+  identity: [name]
+  restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
+  routine: [autoscale_settings, throughput]
 azurerm_cosmosdb_cassandra_cluster: {holds: data, identity: [name], restore: a backup that lies outside of it}
 azurerm_cosmosdb_cassandra_datacenter: {holds: data, identity: [name], restore: a backup that lies outside of it}
-azurerm_redis_cache: {holds: data, backups: {redis_configuration.rdb_backup_enabled: {safe: "true"}}, standards: {redis_configuration.authentication_enabled: {safe: "true"}, non_ssl_port_enabled: {safe: "false"}, redis_configuration.maxmemory_policy: {safe: noeviction}}, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name], restore: an export that was made before}
+azurerm_redis_cache:
+  holds: data
+  backups: {redis_configuration.rdb_backup_enabled: {safe: "true"}}
+  standards: {redis_configuration.authentication_enabled: {safe: "true"}, non_ssl_port_enabled: {safe: "false"}, redis_configuration.maxmemory_policy: {safe: noeviction}}
+  exposures: {public_network_access_enabled: {unsafe: "true"}}
+  identity: [name]
+  restore: an export that was made before
+  routine: [
+    capacity, family, minimum_tls_version, patch_schedule, redis_configuration.maxfragmentationmemory_reserved,
+    redis_configuration.maxmemory_delta, redis_configuration.maxmemory_reserved, redis_configuration.notify_keyspace_events, redis_version,
+    shard_count, sku_name]
 azurerm_redis_firewall_rule: {holds: network, doors: [{sources: start_ip-end_ip}], identity: [name]}
 # Linking empties the cache that becomes the copy.
-azurerm_redis_linked_server: {holds: actor, acts: {linked_redis_cache_id: {unsafe: "*"}}, beyond: "true"}
-azurerm_managed_redis_geo_replication: {holds: actor, acts: {linked_managed_redis_ids: {unsafe: "*"}}, beyond: "true"}
+azurerm_redis_linked_server:
+  holds: actor
+  acts: {linked_redis_cache_id: {unsafe: "*"}}
+  beyond: "true"
+  wipes:
+    - {target: linked_redis_cache_id, when: {server_role: Secondary}, harm: replace its data with that of the primary cache}
+    - {target: target_redis_cache_name, when: {server_role: Primary}, harm: replace its data with that of the primary cache}
+azurerm_managed_redis_geo_replication:
+  holds: actor
+  acts: {linked_managed_redis_ids: {unsafe: "*"}}
+  beyond: "true"
+  wipes: [{target: linked_managed_redis_ids, harm: discard its data by linking it to a replication group}]
 azurerm_redis_enterprise_cluster: {holds: data, identity: [name], restore: an export that was made before}
 azurerm_redis_enterprise_database: {holds: data, identity: [cluster_id, name], restore: an export that was made before}
 azurerm_synapse_workspace: {holds: data, exposures: {public_network_access_enabled: {unsafe: "true"}}, identity: [name]}
-azurerm_synapse_sql_pool: {holds: data, backups: {geo_backup_policy_enabled: {safe: "true"}}, identity: [name]}
+azurerm_synapse_sql_pool: {holds: data, backups: {geo_backup_policy_enabled: {safe: "true"}}, identity: [name], routine: [sku_name]}
 azurerm_synapse_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
-azurerm_kusto_cluster: {holds: data, standards: {purge_enabled: {safe: "false"}}, identity: [name]}
+azurerm_kusto_cluster: {holds: data, standards: {purge_enabled: {safe: "false"}}, identity: [name], routine: [optimized_auto_scale, sku]}
 azurerm_kusto_database: {holds: data, backups: {soft_delete_period: {safe: increasing, floor: 1, absent: forever}}, acts: {soft_delete_period: {unsafe: "P*"}}, identity: [name], expires: [{after: soft_delete_period}]}
 azurerm_kusto_script: {holds: actor, acts: {script_content: {unsafe: "*"}, url: {unsafe: "*"}, force_an_update_when_value_changed: {unsafe: "*"}}, beyond: "true", identity: [name]}
 azurerm_mssql_managed_database: {holds: data, backups: {short_term_retention_days: {safe: increasing, floor: 1}, long_term_retention_policy.weekly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.monthly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.yearly_retention: {safe: increasing, floor: 1}}, identity: [name], restore: "a point in time, while its instance is there"}
-azurerm_cosmosdb_postgresql_cluster: {holds: data, identity: [name]}
+azurerm_cosmosdb_postgresql_cluster:
+  holds: data
+  identity: [name]
+  routine: [
+    administrator_login_password, citus_version, coordinator_storage_quota_in_mb, coordinator_vcore_count, maintenance_window, node_count,
+    node_storage_quota_in_mb, node_vcores, sql_version]
 azurerm_cosmosdb_postgresql_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
-azurerm_mongo_cluster: {holds: data, exposures: {public_network_access: {unsafe: Enabled}}, identity: [name]}
+azurerm_mongo_cluster:
+  holds: data
+  exposures: {public_network_access: {unsafe: Enabled}}
+  identity: [name]
+  routine: [administrator_password, compute_tier, storage_size_in_gb, version]
 azurerm_mongo_cluster_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
-# With another policy, group or module the provider makes its database anew, empty, and the plan calls that an update.
+# With another policy, group or module the provider deletes its database and creates an empty one. The plan shows an update.
 azurerm_managed_redis:
   holds: data
-  protections: {default_database: {safe: present}, default_database.clustering_policy: {safe: unchanged}, default_database.geo_replication_group_name: {safe: unchanged}, default_database.module.name: {safe: unchanged}, default_database.module.args: {safe: unchanged}}
-  acts: {default_database.geo_replication_group_name: {unsafe: "?*"}, default_database.module.name: {unsafe: "?*"}, default_database.module.args: {unsafe: "?*"}}
+  contents:
+    default_database.clustering_policy: {safe: exact, when: {default_database.clustering_policy: "?*"}}
+    default_database.geo_replication_group_name: {safe: exact, when: {default_database.clustering_policy: "?*"}}
+    default_database.module.name: {safe: exact, when: {default_database.clustering_policy: "?*"}}
+    default_database.module.args: {safe: exact, when: {default_database.clustering_policy: "?*"}}
   exposures: {public_network_access: {unsafe: Enabled}}
   identity: [name]
   restore: an export that was made before
+  routine: [sku_name]
 azurerm_databricks_workspace: {holds: data, identity: [name]}
 azurerm_machine_learning_workspace: {holds: data, identity: [name], restore: "soft delete within 14 days, unless it was deleted for good"}
 azurerm_ai_foundry: {holds: data, identity: [name]}
@@ -101,7 +238,7 @@ azurerm_video_indexer_account: {holds: data, identity: [name]}
 azurerm_hdinsight_kafka_cluster: {holds: data, identity: [name]}
 azurerm_hdinsight_hbase_cluster: {holds: data, identity: [name]}
 azurerm_app_configuration: {holds: data, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
-azurerm_search_service: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
+azurerm_search_service: {holds: data, identity: [name], restore: "indexing its documents again, from where they came", routine: [partition_count, replica_count]}
 azurerm_healthcare_fhir_service: {holds: data, identity: [name], restore: an export that was made before}
 azurerm_healthcare_dicom_service: {holds: data, identity: [name], restore: an export that was made before}
 azurerm_healthcare_service: {holds: data, identity: [name], restore: an export that was made before}
@@ -142,6 +279,9 @@ azurerm_storage_account:
   filled: [network_rules]
   identity: [name]
   restore: "recovery of the account within 14 days, which Azure does not promise, and only while its name and resource group are as they were"
+  routine: [
+    access_tier, blob_properties.cors_rule, blob_properties.last_access_time_enabled, min_tls_version,
+    network_rules.virtual_network_subnet_ids, static_website]
 azurerm_storage_account_network_rules: {holds: network, exposures: {default_action: {unsafe: Allow}}, doors: [{sources: ip_rules}]}
 azurerm_storage_account_local_user: {holds: identity, credential: "true", privileges: {ssh_authorized_key.key: {unsafe: "?*"}, permission_scope.permissions.delete: {unsafe: "true"}}, identity: [storage_account_id, name]}
 azurerm_storage_object_replication: {holds: nothing, protects: {holds: data, by: source_storage_account_id}, acts: {destination_storage_account_id: {unsafe: "*"}, rules.source_container_name: {unsafe: "*"}}}
@@ -149,11 +289,26 @@ azurerm_storage_object_replication: {holds: nothing, protects: {holds: data, by:
 azurerm_storage_mover_job_definition: {holds: actor, acts: {copy_mode: {unsafe: Mirror}}, identity: [name]}
 # What was written under a scope cannot be read while it is gone.
 azurerm_storage_encryption_scope: {holds: keys, identity: [storage_account_id, name]}
-azurerm_storage_container: {holds: data, exposures: {container_access_type: {unsafe: [blob, container]}}, identity: [name], restore: "soft delete of containers, where it was on"}
-azurerm_storage_blob: {holds: data, replace: new-version, where: {type: {Page: data, Append: data}}, identity: [name], restore: "an earlier version or soft delete, where they were on"}
+azurerm_storage_container:
+  holds: data
+  exposures: {container_access_type: {unsafe: [blob, container]}}
+  identity: [name]
+  restore: "soft delete of containers, where it was on"
+  routine: [metadata]
+azurerm_storage_blob:
+  holds: data
+  replace: new-version
+  where: {type: {Page: data, Append: data}}
+  identity: [name]
+  restore: "an earlier version or soft delete, where they were on"
+  routine: [cache_control, content_type, metadata]
 azurerm_storage_data_lake_gen2_filesystem: {holds: data, identity: [storage_account_id, name], restore: "soft delete of containers, where it was on"}
 azurerm_storage_data_lake_gen2_path: {holds: data, identity: [storage_account_id, filesystem_name, path], restore: "soft delete of its account, where that was on"}
-azurerm_storage_share: {holds: data, identity: [name], restore: "soft delete of shares, where it was on, or a backup in a vault"}
+azurerm_storage_share:
+  holds: data
+  identity: [name]
+  restore: "soft delete of shares, where it was on, or a backup in a vault"
+  routine: [access_tier, metadata, quota]
 azurerm_storage_share_file: {holds: data, replace: new-version, identity: [storage_share_url, path, name], restore: a snapshot of its share}
 azurerm_storage_table: {holds: data, identity: [name], restore: an export that was made before}
 azurerm_storage_table_entity: {holds: data, identity: [storage_table_id, partition_key, row_key], restore: an export that was made before}
@@ -179,7 +334,20 @@ azurerm_storage_management_policy:
       prefix: filters.prefix_match
       only: [filters.blob_types, filters.match_blob_index_tag]
       zero: "true"
-azurerm_managed_disk: {holds: data, standards: {network_access_policy: {safe: not AllowAll}, public_network_access_enabled: {safe: "false"}}, identity: [name], restore: "a snapshot or a backup"}
+  routine: [
+    rule.actions.base_blob.tier_to_cold_after_days_since_modification_greater_than,
+    rule.actions.base_blob.tier_to_cool_after_days_since_creation_greater_than,
+    rule.actions.base_blob.tier_to_cool_after_days_since_last_access_time_greater_than,
+    rule.actions.base_blob.tier_to_cool_after_days_since_modification_greater_than, rule.name]
+azurerm_managed_disk:
+  holds: data
+  standards: {network_access_policy: {safe: not AllowAll}, public_network_access_enabled: {safe: "false"}}
+  identity: [name]
+  restore: "a snapshot or a backup"
+  disrupts:
+    - effect: the provider shuts down any virtual machine that the disk is attached to
+      changes: [storage_account_type]
+  routine: [disk_iops_read_write, disk_mbps_read_write, disk_size_gb, on_demand_bursting_enabled, tier]
 # Whoever has its address can download the disk.
 azurerm_managed_disk_sas_token: {holds: identity, credential: "true"}
 azurerm_virtual_machine_implicit_data_disk_from_source: {holds: data, identity: [name], restore: a backup or snapshot of its disks}
@@ -205,7 +373,14 @@ azurerm_shared_image_version: {holds: data, identity: [gallery_name, image_name,
 azurerm_restore_point_collection: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 azurerm_virtual_machine_restore_point: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 azurerm_virtual_machine_restore_point_collection: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
-azurerm_container_registry: {holds: data, standards: {admin_enabled: {safe: "false"}, public_network_access_enabled: {safe: "false"}}, exposures: {anonymous_pull_enabled: {unsafe: "true"}}, acts: {retention_policy_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "pushing its images again, where somebody still has them"}
+azurerm_container_registry:
+  holds: data
+  standards: {admin_enabled: {safe: "false"}, public_network_access_enabled: {safe: "false"}}
+  exposures: {anonymous_pull_enabled: {unsafe: "true"}}
+  acts: {retention_policy_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  identity: [name]
+  restore: "pushing its images again, where somebody still has them"
+  routine: [sku]
 azurerm_recovery_services_vault: {holds: data, protections: {soft_delete_enabled: {safe: "true"}, immutability: {safe: not Disabled}}, backups: {storage_mode_type: {safe: LocallyRedundant < ZoneRedundant < GeoRedundant}, cross_region_restore_enabled: {safe: "true"}}, identity: [name], restore: "soft delete of its backups, where that was on"}
 azurerm_data_protection_backup_vault: {holds: data, protections: {soft_delete: {safe: not Off}, immutability: {safe: not Disabled}, retention_duration_in_days: {safe: increasing, floor: 14}}, identity: [name], restore: "soft delete of its backups, where that was on"}
 azurerm_data_protection_resource_guard: {holds: nothing, protects: {holds: data, by: name}, privileges: {vault_critical_operation_exclusion_list: {unsafe: "?*"}}}
@@ -247,8 +422,19 @@ azurerm_key_vault:
   filled: [network_acls, access_policy]
   identity: [name]
   restore: "soft delete, unless it is purged, as the provider does by default"
-azurerm_key_vault_key: {holds: keys, protections: {key_opts: {safe: unchanged}}, acts: {expiration_date: {unsafe: "*"}, not_before_date: {unsafe: "*"}}, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
-azurerm_key_vault_secret: {holds: secrets, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
+  routine: [contact, sku_name]
+azurerm_key_vault_key:
+  holds: keys
+  protections: {key_opts: {safe: unchanged}}
+  acts: {expiration_date: {unsafe: "*"}, not_before_date: {unsafe: "*"}}
+  identity: [name]
+  restore: "soft delete, unless it is purged, as the provider does by default"
+  routine: [rotation_policy]
+azurerm_key_vault_secret:
+  holds: secrets
+  identity: [name]
+  restore: "soft delete, unless it is purged, as the provider does by default"
+  routine: [content_type, value, value_wo_version]
 azurerm_key_vault_certificate: {holds: keys, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
 azurerm_key_vault_managed_hardware_security_module: {holds: keys, protections: {purge_protection_enabled: {safe: "true"}}, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
 azurerm_key_vault_managed_hardware_security_module_key: {holds: keys, protections: {key_opts: {safe: unchanged}}, acts: {expiration_date: {unsafe: "*"}, not_before_date: {unsafe: "*"}}, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
@@ -339,7 +525,28 @@ azurerm_kubernetes_cluster:
   privileges: {azure_active_directory_role_based_access_control.admin_group_object_ids: {unsafe: "?*"}}
   identity: [name]
   restore: nothing; a cluster takes what runs in it along
-azurerm_kubernetes_cluster_node_pool: {holds: compute, identity: [name]}
+  disrupts:
+    - effect: the provider deletes the node pool and creates it again, without draining its pods
+      changes: [
+        default_node_pool.fips_enabled, default_node_pool.host_encryption_enabled, default_node_pool.kubelet_config,
+        default_node_pool.kubelet_disk_type, default_node_pool.linux_os_config, default_node_pool.max_pods, default_node_pool.name,
+        default_node_pool.node_public_ip_enabled, default_node_pool.only_critical_addons_enabled, default_node_pool.os_disk_size_gb,
+        default_node_pool.os_disk_type, default_node_pool.pod_subnet_id, default_node_pool.snapshot_id, default_node_pool.ultra_ssd_enabled,
+        default_node_pool.vm_size, default_node_pool.vnet_subnet_id, default_node_pool.zones]
+  routine: [
+    auto_scaler_profile, automatic_upgrade_channel, cost_analysis_enabled, default_node_pool.auto_scaling_enabled,
+    default_node_pool.max_count, default_node_pool.min_count, default_node_pool.node_count, default_node_pool.node_labels,
+    default_node_pool.orchestrator_version, default_node_pool.tags, default_node_pool.temporary_name_for_rotation,
+    default_node_pool.upgrade_settings, kubernetes_version, maintenance_window, maintenance_window_auto_upgrade, maintenance_window_node_os,
+    monitor_metrics, node_os_upgrade_channel, oms_agent, sku_tier]
+azurerm_kubernetes_cluster_node_pool:
+  holds: compute
+  identity: [name]
+  disrupts:
+    - effect: the provider deletes the node pool and creates it again, without draining its pods
+      changes: [
+        fips_enabled, host_encryption_enabled, kubelet_config, kubelet_disk_type, linux_os_config, max_pods, node_public_ip_enabled,
+        os_disk_size_gb, os_disk_type, pod_subnet_id, snapshot_id, ultra_ssd_enabled, vm_size, vnet_subnet_id, zones]
 azurerm_redhat_openshift_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
 azurerm_arc_kubernetes_provisioned_cluster: {holds: data, identity: [name]}
 azurerm_service_fabric_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
@@ -373,13 +580,34 @@ azurerm_logic_app_trigger_recurrence: {holds: actor, acts: {frequency: {unsafe: 
 azurerm_data_factory_trigger_schedule: {holds: actor, acts: {frequency: {unsafe: "*"}}, identity: [name]}
 azurerm_data_factory_trigger_tumbling_window: {holds: actor, acts: {frequency: {unsafe: "*"}}, identity: [name]}
 azurerm_logic_app_workflow: {holds: actor, identity: [name]}
-azurerm_servicebus_namespace: {holds: data, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
-azurerm_servicebus_queue: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, acts: {forward_to: {unsafe: "?*"}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+azurerm_servicebus_namespace:
+  holds: data
+  identity: [name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [capacity, minimum_tls_version]
+azurerm_servicebus_queue:
+  holds: data
+  standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}
+  acts: {forward_to: {unsafe: "?*"}}
+  identity: [name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [lock_duration, max_delivery_count, max_message_size_in_kilobytes, max_size_in_megabytes]
 azurerm_windows_function_app: {holds: compute, identity: [name]}
 azurerm_monitor_scheduled_query_rules_alert_v2: {holds: actor, protections: {enabled: {safe: "true"}}, identity: [name]}
 azurerm_monitor_activity_log_alert: {holds: actor, protections: {enabled: {safe: "true"}}, identity: [name]}
-azurerm_servicebus_topic: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
-azurerm_servicebus_subscription: {holds: data, standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}, acts: {forward_to: {unsafe: "?*"}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+azurerm_servicebus_topic:
+  holds: data
+  standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}
+  identity: [name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [max_message_size_in_kilobytes, max_size_in_megabytes]
+azurerm_servicebus_subscription:
+  holds: data
+  standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}
+  acts: {forward_to: {unsafe: "?*"}}
+  identity: [name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [lock_duration, max_delivery_count]
 azurerm_iothub: {holds: data, identity: [name], restore: an export that was made before}
 azurerm_iothub_dps: {holds: data, identity: [name]}
 azurerm_iotcentral_application: {holds: data, identity: [name]}
@@ -390,9 +618,24 @@ azurerm_eventgrid_namespace_topic: {holds: data, identity: [name], restore: "not
 # Its telephone numbers go with it.
 azurerm_communication_service: {holds: data, identity: [name]}
 azurerm_api_management: {holds: data, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
-azurerm_eventhub_namespace: {holds: data, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
-azurerm_eventhub: {holds: data, backups: {message_retention: {safe: increasing, floor: 1}, retention_description.retention_time_in_hours: {safe: increasing, floor: 1}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
-azurerm_log_analytics_workspace: {holds: data, protections: {immediate_data_purge_on_30_days_enabled: {safe: "false"}}, backups: {retention_in_days: {safe: increasing, floor: 30}}, identity: [name], restore: "soft delete within 14 days, unless it was deleted for good"}
+azurerm_eventhub_namespace:
+  holds: data
+  identity: [name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [auto_inflate_enabled, capacity, maximum_throughput_units, minimum_tls_version]
+azurerm_eventhub:
+  holds: data
+  backups: {message_retention: {safe: increasing, floor: 1}, retention_description.retention_time_in_hours: {safe: increasing, floor: 1}}
+  identity: [name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [partition_count]
+azurerm_log_analytics_workspace:
+  holds: data
+  protections: {immediate_data_purge_on_30_days_enabled: {safe: "false"}}
+  backups: {retention_in_days: {safe: increasing, floor: 30}}
+  identity: [name]
+  restore: "soft delete within 14 days, unless it was deleted for good"
+  routine: [reservation_capacity_in_gb_per_day]
 # The table is there already, with what it holds; this only says for how long.
 azurerm_log_analytics_workspace_table: {holds: nothing, protects: {holds: data, by: workspace_id}, backups: {retention_in_days: {safe: increasing, floor: 1}, total_retention_in_days: {safe: increasing, floor: 1}}, acts: {retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, total_retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [workspace_id, name]}
 azurerm_log_analytics_workspace_table_custom_log: {holds: data, backups: {retention_in_days: {safe: increasing, floor: 1}, total_retention_in_days: {safe: increasing, floor: 1}}, identity: [workspace_id, name]}

@@ -20,14 +20,43 @@ google_sql_database_instance:
   filled: [settings]
   identity: [name]
   restore: a backup while the instance exists
+  routine: [
+    database_version, maintenance_version, node_count, root_password, root_password_wo_version, settings.backup_configuration.start_time,
+    settings.data_cache_config, settings.database_flags, settings.deny_maintenance_period, settings.disk_autoresize,
+    settings.disk_autoresize_limit, settings.disk_size, settings.edition, settings.insights_config,
+    settings.ip_configuration.authorized_networks.name, settings.maintenance_window, settings.password_validation_policy, settings.tier,
+    settings.version]
 google_sql_database: {holds: data, identity: [instance, name], restore: "a backup or a point in time of its instance, into another instance"}
-google_sql_user: {holds: secrets, credential: "true", identity: [instance, name], restore: "making it again, with its password and its rights"}
+google_sql_user:
+  holds: secrets
+  credential: "true"
+  identity: [instance, name]
+  restore: "making it again, with its password and its rights"
+  routine: [password, password_wo_version]
 google_sql_ssl_cert: {holds: secrets, credential: "true", identity: [instance, common_name], restore: "nothing; a new one is another credential, and each client has to get it"}
 google_sql_provision_script: {holds: actor, replace: new-version, acts: {script: {unsafe: "*"}}, beyond: "true"}
 google_alloydb_user: {holds: secrets, credential: "true", privileges: {database_roles: {unsafe: alloydbsuperuser}}, identity: [cluster, user_id], restore: "making it again, with its password and its rights"}
-google_alloydb_cluster: {holds: data, protections: {deletion_policy: {safe: not FORCE}, deletion_protection: {safe: "true"}}, backups: {automated_backup_policy.enabled: {safe: "true"}, automated_backup_policy.quantity_based_retention.count: {safe: increasing, floor: 1}, automated_backup_policy.time_based_retention.retention_period: {safe: increasing, floor: 1}, automated_backup_policy.weekly_schedule.days_of_week: {safe: unchanged}, continuous_backup_config.enabled: {safe: "true"}, continuous_backup_config.recovery_window_days: {safe: increasing, floor: 1}}, identity: [cluster_id], restore: "a backup, into a new cluster"}
-google_alloydb_instance: {holds: compute, exposures: {network_config.enable_public_ip: {unsafe: "true"}}, doors: [{in: network_config.authorized_external_networks, sources: cidr_range}], identity: [instance_id]}
-google_spanner_instance: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {default_backup_schedule_type: {safe: AUTOMATIC}}, identity: [name], restore: "a backup that lies outside of it"}
+google_alloydb_cluster:
+  holds: data
+  protections: {deletion_policy: {safe: not FORCE}, deletion_protection: {safe: "true"}}
+  backups: {automated_backup_policy.enabled: {safe: "true"}, automated_backup_policy.quantity_based_retention.count: {safe: increasing, floor: 1}, automated_backup_policy.time_based_retention.retention_period: {safe: increasing, floor: 1}, automated_backup_policy.weekly_schedule.days_of_week: {safe: unchanged}, continuous_backup_config.enabled: {safe: "true"}, continuous_backup_config.recovery_window_days: {safe: increasing, floor: 1}}
+  identity: [cluster_id]
+  restore: "a backup, into a new cluster"
+  routine: [database_version, display_name, maintenance_update_policy, skip_await_major_version_upgrade]
+google_alloydb_instance:
+  holds: compute
+  exposures: {network_config.enable_public_ip: {unsafe: "true"}}
+  doors: [{in: network_config.authorized_external_networks, sources: cidr_range}]
+  identity: [instance_id]
+  filled: [network_config]
+  routine: [database_flags, display_name, machine_config, query_insights_config, read_pool_config]
+google_spanner_instance:
+  holds: data
+  protections: {force_destroy: {safe: "false"}}
+  backups: {default_backup_schedule_type: {safe: AUTOMATIC}}
+  identity: [name]
+  restore: "a backup that lies outside of it"
+  routine: [autoscaling_config, display_name, edition, num_nodes, processing_units]
 # Statements that are added to `ddl` run as soon as the change is applied. An index can be built again.
 google_spanner_database:
   holds: data
@@ -37,18 +66,54 @@ google_spanner_database:
   identity: [name]
   restore: "a backup, into a new database"
 google_spanner_backup_schedule: {holds: nothing, protects: {holds: data, by: database}, backups: {retention_duration: {safe: increasing, floor: 1}, spec.cron_spec.text: {safe: unchanged}}}
-google_bigtable_instance: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [name], restore: "a backup that lies outside of it"}
+google_bigtable_instance:
+  holds: data
+  protections: {deletion_protection: {safe: "true"}}
+  identity: [name]
+  restore: "a backup that lies outside of it"
+  routine: [cluster.autoscaling_config, cluster.num_nodes, display_name]
 # A column family that gets another name is dropped, with all its cells.
-google_bigtable_table: {holds: data, protections: {deletion_protection: {safe: PROTECTED}}, contents: {column_family.family: {safe: unchanged}}, backups: {automated_backup_policy.retention_period: {safe: increasing, floor: 1}}, identity: [name], restore: "a backup, or undelete within seven days"}
+google_bigtable_table:
+  holds: data
+  protections: {deletion_protection: {safe: PROTECTED}}
+  contents: {column_family.family: {safe: unchanged}}
+  backups: {automated_backup_policy.retention_period: {safe: increasing, floor: 1}}
+  identity: [name]
+  restore: "a backup, or undelete within seven days"
+  routine: [automated_backup_policy.frequency]
 google_bigtable_gc_policy: {holds: nothing, acts: {max_age.duration: {unsafe: "*"}, max_version.number: {unsafe: "*"}, gc_rules: {unsafe: "*"}}, filled: [max_age], configures: table, expires: [{after: [max_age.duration, max_age.days, max_version.number, gc_rules], only: [instance_name, column_family, mode]}]}
-google_firestore_database: {holds: data, protections: {delete_protection_state: {safe: DELETE_PROTECTION_ENABLED}}, backups: {point_in_time_recovery_enablement: {safe: POINT_IN_TIME_RECOVERY_ENABLED}}, identity: [name], restore: "a backup or an export, into a new database"}
+google_firestore_database:
+  holds: data
+  protections: {delete_protection_state: {safe: DELETE_PROTECTION_ENABLED}}
+  backups: {point_in_time_recovery_enablement: {safe: POINT_IN_TIME_RECOVERY_ENABLED}}
+  identity: [name]
+  restore: "a backup or an export, into a new database"
+  routine: [concurrency_mode]
 google_firestore_backup_schedule: {holds: nothing, protects: {holds: data, by: database}, backups: {retention: {safe: increasing, floor: 1}}}
 google_firestore_field: {holds: nothing, acts: {ttl_config.state: {unsafe: "*"}}, configures: database, expires: [{after: ttl_config.state, only: [collection, field]}]}
 google_firestore_user_creds: {holds: secrets, credential: "true", identity: [database, name], restore: "nothing; a new one is another credential, and each client has to get it"}
-google_redis_instance: {holds: data, backups: {persistence_config.persistence_mode: {safe: not DISABLED}}, standards: {auth_enabled: {safe: "true"}, redis_configs.maxmemory-policy: {safe: noeviction}}, identity: [name], restore: "an exported RDB file"}
-google_redis_cluster: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {persistence_config.mode: {safe: not DISABLED}, automated_backup_config.retention: {safe: increasing, floor: 1}}, identity: [name], restore: "a backup, into a new one"}
+google_redis_instance:
+  holds: data
+  backups: {persistence_config.persistence_mode: {safe: not DISABLED}}
+  standards: {auth_enabled: {safe: "true"}, redis_configs.maxmemory-policy: {safe: noeviction}}
+  identity: [name]
+  restore: "an exported RDB file"
+  routine: [display_name, maintenance_policy, maintenance_version, memory_size_gb, read_replicas_mode, redis_version, replica_count]
+google_redis_cluster:
+  holds: data
+  protections: {deletion_protection_enabled: {safe: "true"}}
+  backups: {persistence_config.mode: {safe: not DISABLED}, automated_backup_config.retention: {safe: increasing, floor: 1}}
+  identity: [name]
+  restore: "a backup, into a new one"
+  routine: [maintenance_policy, maintenance_version, node_type, replica_count, shard_count]
 google_memcache_instance: {holds: data, identity: [name]}
-google_memorystore_instance: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {persistence_config.mode: {safe: not DISABLED}, automated_backup_config.retention: {safe: increasing, floor: 1}}, identity: [instance_id], restore: "a backup, into a new one"}
+google_memorystore_instance:
+  holds: data
+  protections: {deletion_protection_enabled: {safe: "true"}}
+  backups: {persistence_config.mode: {safe: not DISABLED}, automated_backup_config.retention: {safe: increasing, floor: 1}}
+  identity: [instance_id]
+  restore: "a backup, into a new one"
+  routine: [engine_version, maintenance_policy, maintenance_version, node_type, replica_count, shard_count]
 google_alloydb_backup: {holds: data, identity: [backup_id], restore: "nothing; a copy that is deleted is gone"}
 google_firestore_document: {holds: data, identity: [collection, document_id], restore: a point in time or a backup of its database}
 google_firebase_database_instance: {holds: data, identity: [instance_id], restore: an export that was made before}
@@ -95,12 +160,32 @@ google_bigquery_dataset:
   restore: "UNDROP SCHEMA, within its window of time travel (seven days at most)"
   expires:
     - {after: [default_table_expiration_ms, default_partition_expiration_ms]}
+  routine: [access, friendly_name, storage_billing_model]
 google_bigquery_dataset_access: {holds: identity, privileges: {role: {unsafe: [OWNER, roles/bigquery.dataOwner, roles/bigquery.admin]}, domain: {unsafe: "?*"}}, exposures: {special_group: {unsafe: [allUsers, allAuthenticatedUsers]}, iam_member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-google_bigquery_table: {holds: data, where: {type: {VIEW: routing}}, contents: {schema.name: {safe: unchanged}}, protections: {deletion_protection: {safe: "true"}}, acts: {expiration_time: {unsafe: "*"}, time_partitioning.expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [table_id], restore: "a table snapshot, or time travel (seven days at most)", expires: [{after: [expiration_time, time_partitioning.expiration_ms]}]}
-google_bigquery_job: {holds: actor, replace: new-version, acts: {query.query: {unsafe: "*"}, load.source_uris: {unsafe: "*"}, copy.source_tables.table_id: {unsafe: "*"}, extract.destination_uris: {unsafe: "*"}}, beyond: "true"}
+google_bigquery_table:
+  holds: data
+  where: {type: {VIEW: routing}}
+  contents: {schema.name: {safe: unchanged}}
+  protections: {deletion_protection: {safe: "true"}}
+  acts: {expiration_time: {unsafe: "*"}, time_partitioning.expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  identity: [table_id]
+  restore: "a table snapshot, or time travel (seven days at most)"
+  expires: [{after: [expiration_time, time_partitioning.expiration_ms]}]
+  routine: [
+    clustering, friendly_name, max_staleness, require_partition_filter, schema.fields.mode, schema.fields.type, schema.mode, schema.type,
+    table_constraints, view]
+google_bigquery_job:
+  holds: actor
+  replace: new-version
+  acts: {query.query: {unsafe: "*"}, load.source_uris: {unsafe: "*"}, copy.source_tables.table_id: {unsafe: "*"}, extract.destination_uris: {unsafe: "*"}}
+  beyond: "true"
+  wipes:
+    - {target: query.destination_table.table_id, when: {query.write_disposition: "WRITE_TRUNCATE*"}, harm: replace its rows}
+    - {target: load.destination_table.table_id, when: {load.write_disposition: "WRITE_TRUNCATE*"}, harm: replace its rows}
+    - {target: copy.destination_table.table_id, when: {copy.write_disposition: "WRITE_TRUNCATE*"}, harm: replace its rows}
 google_bigquery_row_access_policy: {holds: identity, standards: {filter_predicate: {safe: unchanged}}, identity: [dataset_id, table_id, policy_id]}
-google_bigquery_dataset_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
-google_bigquery_table_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+google_bigquery_dataset_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
+google_bigquery_table_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 
 # objects, files and disks
 google_storage_bucket:
@@ -120,10 +205,20 @@ google_storage_bucket:
       least: [condition.age, condition.days_since_noncurrent_time, condition.days_since_custom_time, condition.num_newer_versions]
       prefix: condition.matches_prefix
       only: [condition.matches_suffix, condition.matches_storage_class, condition.created_before, condition.custom_time_before, condition.noncurrent_time_before]
-google_storage_bucket_object: {holds: data, replace: new-version, protections: {temporary_hold: {safe: "true"}, event_based_hold: {safe: "true"}}, overwrites: "true", identity: [bucket, name], restore: "an earlier version, or soft delete while its time lasts"}
+  routine: [autoclass, cors, lifecycle_rule.action.storage_class, logging, rpo, storage_class, website]
+google_storage_bucket_object:
+  holds: data
+  replace: new-version
+  protections: {temporary_hold: {safe: "true"}, event_based_hold: {safe: "true"}}
+  overwrites: "true"
+  identity: [bucket, name]
+  restore: "an earlier version, or soft delete while its time lasts"
+  routine: [
+    cache_control, content, content_disposition, content_encoding, content_language, content_type, detect_md5hash, metadata, source,
+    source_md5hash]
 google_storage_folder: {holds: nothing, where: {force_destroy: {"true": data}}, protections: {force_destroy: {safe: "false"}}, identity: [bucket, name]}
 google_storage_bucket_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-google_storage_bucket_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+google_storage_bucket_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 google_storage_bucket_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
 google_storage_bucket_acl: {holds: identity, exposures: {predefined_acl: {unsafe: ["public*", "authenticated*"]}, role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}, filled: [role_entity]}
 google_storage_bucket_access_control: {holds: identity, exposures: {entity: {unsafe: [allUsers, allAuthenticatedUsers]}}}
@@ -132,19 +227,50 @@ google_storage_default_object_acl: {holds: identity, exposures: {role_entity: {u
 google_storage_default_object_access_control: {holds: identity, exposures: {entity: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_storage_object_acl: {holds: identity, exposures: {predefined_acl: {unsafe: ["public*", "authenticated*"]}, role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}, filled: [role_entity]}
 google_storage_hmac_key: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
-google_storage_transfer_job: {holds: actor, acts: {transfer_spec.transfer_options.delete_objects_from_source_after_transfer: {unsafe: "true"}, transfer_spec.transfer_options.delete_objects_unique_in_sink: {unsafe: "true"}, transfer_spec.transfer_options.overwrite_objects_already_existing_in_sink: {unsafe: "true"}, transfer_spec.transfer_options.overwrite_when: {unsafe: [ALWAYS, DIFFERENT]}, replication_spec.transfer_options.delete_objects_from_source_after_transfer: {unsafe: "true"}, replication_spec.transfer_options.delete_objects_unique_in_sink: {unsafe: "true"}}, beyond: "true"}
+google_storage_transfer_job:
+  holds: actor
+  acts: {transfer_spec.transfer_options.delete_objects_from_source_after_transfer: {unsafe: "true"}, transfer_spec.transfer_options.delete_objects_unique_in_sink: {unsafe: "true"}, transfer_spec.transfer_options.overwrite_objects_already_existing_in_sink: {unsafe: "true"}, transfer_spec.transfer_options.overwrite_when: {unsafe: [ALWAYS, DIFFERENT]}, replication_spec.transfer_options.delete_objects_from_source_after_transfer: {unsafe: "true"}, replication_spec.transfer_options.delete_objects_unique_in_sink: {unsafe: "true"}}
+  beyond: "true"
+  wipes:
+    - target: transfer_spec.gcs_data_sink.bucket_name
+      when: {transfer_spec.transfer_options.delete_objects_unique_in_sink: "true"}
+      harm: schedule the deletion of its objects that the source lacks
+    - target: transfer_spec.gcs_data_source.bucket_name
+      when: {transfer_spec.transfer_options.delete_objects_from_source_after_transfer: "true"}
+      harm: schedule the deletion of its objects after their transfer
 google_storage_batch_operations_job: {holds: actor, replace: new-version, acts: {delete_object.permanent_object_deletion_enabled: {unsafe: "*"}, rewrite_object.kms_key: {unsafe: "*"}, put_object_hold.event_based_hold: {unsafe: UNSET}, put_object_hold.temporary_hold: {unsafe: UNSET}}, beyond: "true"}
-google_compute_disk: {holds: data, backups: {create_snapshot_before_destroy: {safe: "true"}}, identity: [name], restore: "a snapshot"}
-google_compute_region_disk: {holds: data, backups: {create_snapshot_before_destroy: {safe: "true"}}, identity: [name], restore: "a snapshot"}
+google_compute_disk:
+  holds: data
+  backups: {create_snapshot_before_destroy: {safe: "true"}}
+  identity: [name]
+  restore: "a snapshot"
+  routine: [provisioned_iops, provisioned_throughput, size]
+google_compute_region_disk:
+  holds: data
+  backups: {create_snapshot_before_destroy: {safe: "true"}}
+  identity: [name]
+  restore: "a snapshot"
+  routine: [provisioned_iops, provisioned_throughput, size]
 google_compute_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 google_compute_image: {holds: data, identity: [name], restore: "building it again, from what it was made of"}
 google_compute_resource_policy: {holds: nothing, backups: {snapshot_schedule_policy.schedule.hourly_schedule.hours_in_cycle: {safe: unchanged}, snapshot_schedule_policy.retention_policy.max_retention_days: {safe: increasing, floor: 1}, snapshot_schedule_policy.retention_policy.on_source_disk_delete: {safe: not APPLY_RETENTION_POLICY}}, identity: [name]}
 google_compute_disk_resource_policy_attachment: {holds: nothing, protects: {holds: data, by: disk}}
 google_compute_region_disk_resource_policy_attachment: {holds: nothing, protects: {holds: data, by: disk}}
 google_compute_disk_async_replication: {holds: nothing, protects: {holds: data, by: primary_disk}}
-google_filestore_instance: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, identity: [name], restore: "a backup"}
+google_filestore_instance:
+  holds: data
+  protections: {deletion_protection_enabled: {safe: "true"}}
+  identity: [name]
+  restore: "a backup"
+  routine: [file_shares.capacity_gb, performance_config]
 google_filestore_backup: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
-google_artifact_registry_repository: {holds: data, standards: {docker_config.immutable_tags: {safe: "true"}}, acts: {cleanup_policies.action: {unsafe: DELETE}, cleanup_policy_dry_run: {unsafe: "false"}}, identity: [repository_id], restore: "pushing its images again, where somebody still has them"}
+google_artifact_registry_repository:
+  holds: data
+  standards: {docker_config.immutable_tags: {safe: "true"}}
+  acts: {cleanup_policies.action: {unsafe: DELETE}, cleanup_policy_dry_run: {unsafe: "false"}}
+  identity: [repository_id]
+  restore: "pushing its images again, where somebody still has them"
+  routine: [vulnerability_scanning_config]
 google_sourcerepo_repository: {holds: data, identity: [name], restore: pushing it again from a clone}
 google_secure_source_manager_repository: {holds: data, identity: [repository_id], restore: pushing it again from a clone}
 google_secure_source_manager_instance: {holds: data, identity: [instance_id], restore: pushing it again from a clone}
@@ -179,6 +305,11 @@ google_container_cluster:
   standards: {database_encryption.state: {safe: ENCRYPTED}, network_policy.enabled: {safe: "true"}, enable_legacy_abac: {safe: "false"}, binary_authorization.evaluation_mode: {safe: not DISABLED}}
   identity: [name]
   restore: nothing; a cluster takes what runs in it along
+  filled: [control_plane_endpoints_config]
+  routine: [
+    cluster_autoscaling.resource_limits, cost_management_config, logging_config, maintenance_policy,
+    master_authorized_networks_config.cidr_blocks.display_name, min_master_version, monitoring_config, node_pool.autoscaling,
+    node_pool.node_count, node_pool.version, node_version, notification_config, release_channel, vertical_pod_autoscaling]
 google_container_node_pool: {holds: compute, identity: [name]}
 google_container_aws_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
 google_container_azure_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
@@ -197,12 +328,12 @@ google_compute_per_instance_config: {holds: compute, where: {preserved_state.dis
 google_compute_region_per_instance_config: {holds: compute, where: {preserved_state.disk.delete_rule: {ON_PERMANENT_INSTANCE_DELETION: data}}, backups: {preserved_state.disk.delete_rule: {safe: NEVER}}, identity: [region_instance_group_manager, name]}
 google_compute_autoscaler: {holds: actor, identity: [name]}
 google_cloud_run_service: {holds: compute, identity: [name]}
-google_cloud_run_service_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+google_cloud_run_service_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 google_cloud_run_v2_service: {holds: compute, protections: {deletion_protection: {safe: "true"}}, standards: {ingress: {safe: not INGRESS_TRAFFIC_ALL}}, exposures: {invoker_iam_disabled: {unsafe: "true"}}, identity: [name]}
-google_cloud_run_v2_service_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+google_cloud_run_v2_service_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 google_cloud_run_v2_job: {holds: actor, protections: {deletion_protection: {safe: "true"}}, identity: [name]}
 google_cloudfunctions_function: {holds: compute, identity: [name]}
-google_cloudfunctions_function_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+google_cloudfunctions_function_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 google_cloudfunctions2_function: {holds: compute, standards: {service_config.ingress_settings: {safe: not ALLOW_ALL}}, identity: [name]}
 google_workbench_instance: {holds: data, identity: [name], restore: a backup or snapshot of its disks}
 google_notebooks_instance: {holds: data, identity: [name], restore: a backup or snapshot of its disks}
@@ -220,25 +351,38 @@ google_vmwareengine_private_cloud: {holds: data, identity: [name]}
 google_vmwareengine_cluster: {holds: data, identity: [parent, name], restore: a backup that lies outside of it}
 google_looker_instance: {holds: data, identity: [name], restore: an export that was made before}
 google_app_engine_application: {holds: data}
-google_dataproc_cluster: {holds: data, acts: {cluster_config.lifecycle_config.idle_delete_ttl: {unsafe: "*"}, cluster_config.lifecycle_config.auto_delete_time: {unsafe: "*"}}, identity: [name], restore: what its jobs wrote to storage outside of it, expires: [{after: [cluster_config.lifecycle_config.idle_delete_ttl, cluster_config.lifecycle_config.auto_delete_time]}]}
+google_dataproc_cluster: {holds: data, acts: {cluster_config.lifecycle_config.idle_delete_ttl: {unsafe: "*"}, cluster_config.lifecycle_config.auto_delete_time: {unsafe: "*"}}, identity: [name], restore: what its jobs wrote to storage outside of it, expires: [{after: [cluster_config.lifecycle_config.idle_delete_ttl, cluster_config.lifecycle_config.auto_delete_time]}], filled: [cluster_config]}
 
 # keys, secrets and identity
 google_kms_key_ring: {holds: keys, identity: [name]}
 google_kms_key_ring_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin, "roles/cloudkms.*Decrypter*"]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_kms_key_ring_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin, "roles/cloudkms.*Decrypter*"]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
-google_kms_key_ring_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
-google_kms_crypto_key: {holds: keys, standards: {rotation_period: {safe: present}}, identity: [name], restore: "restoring its versions while they are only scheduled for destruction; afterwards nothing, and what they encrypted is lost"}
+google_kms_key_ring_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
+google_kms_crypto_key:
+  holds: keys
+  standards: {rotation_period: {safe: present}}
+  identity: [name]
+  restore: "restoring its versions while they are only scheduled for destruction; afterwards nothing, and what they encrypted is lost"
+  routine: [rotation_period]
 google_kms_crypto_key_version: {holds: keys, protections: {state: {safe: ENABLED}}, restore: "restoring it while it is only scheduled for destruction; afterwards nothing, and what it encrypted is lost"}
 google_kms_crypto_key_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_kms_crypto_key_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/cloudkms.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
-google_kms_crypto_key_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
-google_secret_manager_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it", expires: [{after: [ttl, expire_time]}]}
+google_kms_crypto_key_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
+google_secret_manager_secret:
+  holds: secrets
+  protections: {deletion_protection: {safe: "true"}}
+  backups: {version_destroy_ttl: {safe: increasing, floor: 1}}
+  acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}
+  identity: [secret_id]
+  restore: "its value, where somebody still has it"
+  expires: [{after: [ttl, expire_time]}]
+  routine: [annotations, rotation, topics, version_aliases]
 google_secret_manager_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}, restore: "its value, where somebody still has it"}
 google_secret_manager_regional_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it", expires: [{after: [ttl, expire_time]}]}
 google_secret_manager_regional_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}, restore: "its value, where somebody still has it"}
 google_secret_manager_secret_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_secret_manager_secret_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
-google_secret_manager_secret_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+google_secret_manager_secret_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 google_apikeys_key: {holds: secrets, credential: "true", identity: [name], restore: undeleting it within 30 days}
 google_iap_client: {holds: secrets, credential: "true", identity: [display_name], restore: "nothing; a new one is another credential, and each client has to get it"}
 google_iam_oauth_client_credential: {holds: secrets, credential: "true", identity: [oauthclient, oauth_client_credential_id], restore: "nothing; a new one is another credential, and each client has to get it"}
@@ -265,11 +409,11 @@ google_service_account_iam_binding:
   exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}
   overwrites: "true"
   identity: [service_account_id, role]
-google_service_account_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+google_service_account_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 # In a whole project also who only reads gets the secrets and data of everything.
 google_project_iam_member: {holds: identity, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/viewer, "roles/*dmin", "roles/iam.*", "roles/secretmanager.secretAccess*", "roles/cloudkms.*Decrypter*", roles/storage.objectViewer, roles/storage.objectUser, "roles/bigquery.data*", "roles/spanner.database*", roles/bigtable.reader, roles/bigtable.user, roles/logging.privateLogViewer, "roles/compute.instanceAdmin*", roles/run.developer, roles/cloudfunctions.developer, roles/deploymentmanager.editor, roles/datastore.owner, roles/container.developer, "roles/compute.os*Login", "roles/cloudbuild.*ditor", roles/dataproc.editor, roles/dataflow.developer, roles/appengine.deployer, roles/writer, roles/reader, "roles/*.serviceAgent", roles/cloudbuild.builds.builder, roles/cloudsql.editor, roles/file.editor, roles/redis.editor]}}}
 google_project_iam_binding: {holds: identity, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/viewer, "roles/*dmin", "roles/iam.*", "roles/secretmanager.secretAccess*", "roles/cloudkms.*Decrypter*", roles/storage.objectViewer, roles/storage.objectUser, "roles/bigquery.data*", "roles/spanner.database*", roles/bigtable.reader, roles/bigtable.user, roles/logging.privateLogViewer, "roles/compute.instanceAdmin*", roles/run.developer, roles/cloudfunctions.developer, roles/deploymentmanager.editor, roles/datastore.owner, roles/container.developer, "roles/compute.os*Login", "roles/cloudbuild.*ditor", roles/dataproc.editor, roles/dataflow.developer, roles/appengine.deployer, roles/writer, roles/reader, "roles/*.serviceAgent", roles/cloudbuild.builds.builder, roles/cloudsql.editor, roles/file.editor, roles/redis.editor]}}, holders: [members], overwrites: "true"}
-google_project_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+google_project_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 google_project_iam_custom_role: {holds: identity, privileges: {permissions: {unsafe: ["iam.*", "resourcemanager.*setIamPolicy", "*.setIamPolicy", "*.actAs", secretmanager.versions.access, "cloudkms.*.useToDecrypt", "cloudkms.*.destroy", resourcemanager.projects.delete, "cloudsql.*.delete", "*.backups.delete", "*.databases.delete", spanner.databases.drop, storage.buckets.delete, bigquery.datasets.delete, secretmanager.secrets.delete]}}, identity: [role_id]}
 google_organization_iam_custom_role: {holds: identity, privileges: {permissions: {unsafe: ["iam.*", "resourcemanager.*setIamPolicy", "*.setIamPolicy", "*.actAs", secretmanager.versions.access, "cloudkms.*.useToDecrypt", "cloudkms.*.destroy", resourcemanager.projects.delete, "cloudsql.*.delete", "*.backups.delete", "*.databases.delete", spanner.databases.drop, storage.buckets.delete, bigquery.datasets.delete, secretmanager.secrets.delete]}}, identity: [role_id]}
 google_project_iam_audit_config: {holds: nothing, protects: {holds: identity, by: project}, privileges: {audit_log_config.exempted_members: {unsafe: "?*"}}}
@@ -300,15 +444,15 @@ google_access_context_manager_service_perimeter_ingress_policy: {holds: identity
 google_access_context_manager_service_perimeter_egress_policy: {holds: identity, privileges: {egress_from.identity_type: {unsafe: "ANY_*"}}}
 google_folder_iam_member: {holds: identity, privileges: {role: {unsafe: "*"}}}
 google_folder_iam_binding: {holds: identity, privileges: {role: {unsafe: "*"}}, holders: [members], overwrites: "true"}
-google_folder_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+google_folder_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 google_organization_iam_member: {holds: identity, privileges: {role: {unsafe: "*"}}}
 google_organization_iam_binding: {holds: identity, privileges: {role: {unsafe: "*"}}, holders: [members], overwrites: "true"}
-google_organization_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+google_organization_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 # As in a policy of AWS, a right for one person or a whole domain is asked about: nobody can tell a stranger by the name.
 # Whatever else has roles of its own. A binding takes its role from everybody whom it does not name; a policy, each role.
 "google_*_iam_member": {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, "roles/*dmin*", "roles/*Owner", "roles/iam.*"]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 "google_*_iam_binding": {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, "roles/*dmin*", "roles/*Owner", "roles/iam.*"]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
-"google_*_iam_policy": {holds: identity, privileges: {policy_data: {unsafe: "*"}}}
+"google_*_iam_policy": {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 google_iam_workload_identity_pool: {holds: identity, identity: [workload_identity_pool_id]}
 google_iam_workload_identity_pool_provider:
   holds: identity
@@ -318,7 +462,13 @@ google_iam_workload_identity_pool_provider:
   identity: [workload_identity_pool_provider_id]
 google_iam_workforce_pool: {holds: identity, identity: [workforce_pool_id]}
 google_iam_workforce_pool_provider: {holds: identity, privileges: {oidc.issuer_uri: {unsafe: "*"}, oidc.jwks_json: {unsafe: "*"}, saml.idp_metadata_xml: {unsafe: "*"}}, standards: {attribute_condition: {safe: unchanged}}, identity: [workforce_pool_id, provider_id]}
-google_project: {holds: data, protections: {deletion_policy: {safe: PREVENT}}, standards: {billing_account: {safe: present}, org_id: {safe: unchanged}, folder_id: {safe: unchanged}}, identity: [project_id], restore: restoring it within 30 days}
+google_project:
+  holds: data
+  protections: {deletion_policy: {safe: PREVENT}}
+  standards: {billing_account: {safe: present}, org_id: {safe: unchanged}, folder_id: {safe: unchanged}}
+  identity: [project_id]
+  restore: restoring it within 30 days
+  routine: [name]
 google_project_service: {holds: nothing, protections: {disable_on_destroy: {safe: "false"}}}
 # Without an account that pays, the services of a project stop.
 google_billing_project_info: {holds: nothing, protects: {holds: data, by: project}, protections: {billing_account: {safe: present}}}
@@ -381,13 +531,36 @@ google_compute_managed_ssl_certificate: {holds: routing, identity: [name]}
 google_dns_managed_zone: {holds: routing, where: {force_destroy: {"true": data}}, protections: {force_destroy: {safe: "false"}}, standards: {dnssec_config.state: {safe: "on"}}, identity: [name], restore: "writing its records again, and its new name servers into the domain"}
 google_dns_record_set: {holds: routing, identity: [managed_zone, name, type]}
 google_pubsub_topic: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
-google_pubsub_subscription: {holds: data, backups: {message_retention_duration: {safe: increasing, floor: 600}}, acts: {expiration_policy.ttl: {unsafe: "*s"}}, exposures: {push_config.push_endpoint: {unsafe: "?*"}}, filled: [expiration_policy], identity: [name], restore: "nothing; only those who sent the messages can send them again", expires: [{after: expiration_policy.ttl}]}
+google_pubsub_subscription:
+  holds: data
+  backups: {message_retention_duration: {safe: increasing, floor: 600}}
+  acts: {expiration_policy.ttl: {unsafe: "*s"}}
+  exposures: {push_config.push_endpoint: {unsafe: "?*"}}
+  filled: [expiration_policy]
+  identity: [name]
+  restore: "nothing; only those who sent the messages can send them again"
+  expires: [{after: expiration_policy.ttl}]
+  routine: [ack_deadline_seconds, dead_letter_policy, enable_exactly_once_delivery, retry_policy]
 google_pubsub_lite_topic: {holds: data, backups: {retention_config.per_partition_bytes: {safe: increasing, floor: 1}, retention_config.period: {safe: increasing, floor: 1, absent: forever}}, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
-google_managed_kafka_cluster: {holds: data, identity: [cluster_id], restore: "nothing; only those who sent the messages can send them again"}
+google_managed_kafka_cluster:
+  holds: data
+  identity: [cluster_id]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [capacity_config, rebalance_config]
 # How long it keeps messages stands in `configs`, under names with dots: so any other value there is asked about.
-google_managed_kafka_topic: {holds: data, standards: {configs: {safe: unchanged}}, acts: {configs: {unsafe: "*"}}, identity: [cluster, topic_id], restore: "nothing; only those who sent the messages can send them again"}
+google_managed_kafka_topic:
+  holds: data
+  standards: {configs: {safe: unchanged}}
+  acts: {configs: {unsafe: "*"}}
+  identity: [cluster, topic_id]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [partition_count]
 google_managed_kafka_acl: {holds: identity, privileges: {acl_entries.principal: {unsafe: "User:?"}, acl_entries.operation: {unsafe: [ALL, DELETE, ALTER]}}, identity: [cluster, acl_id]}
-google_cloud_tasks_queue: {holds: data, identity: [name], restore: "nothing; only those who sent the messages can send them again"}
+google_cloud_tasks_queue:
+  holds: data
+  identity: [name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [rate_limits, stackdriver_logging_config]
 google_logging_project_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
 google_logging_folder_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
 google_logging_organization_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}

@@ -4,16 +4,64 @@
 
 kubernetes_namespace: {holds: data, restore: nothing; a namespace takes what is in it along}
 kubernetes_namespace_v1: {holds: data, restore: nothing; a namespace takes what is in it along}
-kubernetes_persistent_volume_claim: {holds: data, identity: [metadata.namespace, metadata.name], restore: nothing where its class deletes the volume}
-kubernetes_persistent_volume_claim_v1: {holds: data, identity: [metadata.namespace, metadata.name], restore: nothing where its class deletes the volume}
-kubernetes_persistent_volume: {holds: data, protections: {spec.persistent_volume_reclaim_policy: {safe: Retain}}, restore: "a snapshot of the volume, or the disk itself where the reclaim policy was Retain"}
-kubernetes_persistent_volume_v1: {holds: data, protections: {spec.persistent_volume_reclaim_policy: {safe: Retain}}, restore: "a snapshot of the volume, or the disk itself where the reclaim policy was Retain"}
+kubernetes_persistent_volume_claim:
+  holds: data
+  identity: [metadata.namespace, metadata.name]
+  restore: nothing where its class deletes the volume
+  routine: [spec.resources, wait_until_bound]
+kubernetes_persistent_volume_claim_v1:
+  holds: data
+  identity: [metadata.namespace, metadata.name]
+  restore: nothing where its class deletes the volume
+  routine: [spec.resources, wait_until_bound]
+kubernetes_persistent_volume:
+  holds: data
+  protections: {spec.persistent_volume_reclaim_policy: {safe: Retain}}
+  restore: "a snapshot of the volume, or the disk itself where the reclaim policy was Retain"
+  routine: [spec.capacity]
+kubernetes_persistent_volume_v1:
+  holds: data
+  protections: {spec.persistent_volume_reclaim_policy: {safe: Retain}}
+  restore: "a snapshot of the volume, or the disk itself where the reclaim policy was Retain"
+  routine: [spec.capacity]
 kubernetes_storage_class: {holds: nothing, protections: {reclaim_policy: {safe: Retain}}}
 kubernetes_storage_class_v1: {holds: nothing, protections: {reclaim_policy: {safe: Retain}}}
-kubernetes_stateful_set: {holds: data, protections: {spec.persistent_volume_claim_retention_policy.when_scaled: {safe: not Delete}, spec.persistent_volume_claim_retention_policy.when_deleted: {safe: not Delete}}, contents: {spec.replicas: {safe: increasing, floor: 0, when: {spec.persistent_volume_claim_retention_policy.when_scaled: Delete}}}, standards: {spec.template.spec.service_account_name: {safe: unchanged}}, privileges: {spec.template.spec.container.security_context.privileged: {unsafe: "true"}, spec.template.spec.init_container.security_context.privileged: {unsafe: "true"}, spec.template.spec.host_pid: {unsafe: "true"}, spec.template.spec.host_network: {unsafe: "true"}, spec.template.spec.volume.host_path.path: {unsafe: "?*"}}, identity: [metadata.namespace, metadata.name], restore: "its volume claims, where `when_deleted` was not Delete"}
-kubernetes_stateful_set_v1: {holds: data, protections: {spec.persistent_volume_claim_retention_policy.when_scaled: {safe: not Delete}, spec.persistent_volume_claim_retention_policy.when_deleted: {safe: not Delete}}, contents: {spec.replicas: {safe: increasing, floor: 0, when: {spec.persistent_volume_claim_retention_policy.when_scaled: Delete}}}, standards: {spec.template.spec.service_account_name: {safe: unchanged}}, privileges: {spec.template.spec.container.security_context.privileged: {unsafe: "true"}, spec.template.spec.init_container.security_context.privileged: {unsafe: "true"}, spec.template.spec.host_pid: {unsafe: "true"}, spec.template.spec.host_network: {unsafe: "true"}, spec.template.spec.volume.host_path.path: {unsafe: "?*"}}, identity: [metadata.namespace, metadata.name], restore: "its volume claims, where `when_deleted` was not Delete"}
-kubernetes_secret: {holds: secrets, privileges: {type: {unsafe: kubernetes.io/service-account-token}}, identity: [metadata.namespace, metadata.name], restore: "its value, where somebody still has it"}
-kubernetes_secret_v1: {holds: secrets, privileges: {type: {unsafe: kubernetes.io/service-account-token}}, identity: [metadata.namespace, metadata.name], restore: "its value, where somebody still has it"}
+kubernetes_stateful_set:
+  holds: data
+  protections: {spec.persistent_volume_claim_retention_policy.when_scaled: {safe: not Delete}, spec.persistent_volume_claim_retention_policy.when_deleted: {safe: not Delete}}
+  contents: {spec.replicas: {safe: increasing, floor: 0, when: {spec.persistent_volume_claim_retention_policy.when_scaled: Delete}}}
+  standards: {spec.template.spec.service_account_name: {safe: unchanged}}
+  privileges: {spec.template.spec.container.security_context.privileged: {unsafe: "true"}, spec.template.spec.init_container.security_context.privileged: {unsafe: "true"}, spec.template.spec.host_pid: {unsafe: "true"}, spec.template.spec.host_network: {unsafe: "true"}, spec.template.spec.volume.host_path.path: {unsafe: "?*"}}
+  identity: [metadata.namespace, metadata.name]
+  restore: "its volume claims, where `when_deleted` was not Delete"
+  routine: [
+    spec.replicas, spec.template.metadata, spec.template.spec.container.env, spec.template.spec.container.image,
+    spec.template.spec.container.liveness_probe, spec.template.spec.container.readiness_probe, spec.template.spec.container.resources,
+    spec.template.spec.container.startup_probe, spec.update_strategy, wait_for_rollout]
+kubernetes_stateful_set_v1:
+  holds: data
+  protections: {spec.persistent_volume_claim_retention_policy.when_scaled: {safe: not Delete}, spec.persistent_volume_claim_retention_policy.when_deleted: {safe: not Delete}}
+  contents: {spec.replicas: {safe: increasing, floor: 0, when: {spec.persistent_volume_claim_retention_policy.when_scaled: Delete}}}
+  standards: {spec.template.spec.service_account_name: {safe: unchanged}}
+  privileges: {spec.template.spec.container.security_context.privileged: {unsafe: "true"}, spec.template.spec.init_container.security_context.privileged: {unsafe: "true"}, spec.template.spec.host_pid: {unsafe: "true"}, spec.template.spec.host_network: {unsafe: "true"}, spec.template.spec.volume.host_path.path: {unsafe: "?*"}}
+  identity: [metadata.namespace, metadata.name]
+  restore: "its volume claims, where `when_deleted` was not Delete"
+  routine: [
+    spec.replicas, spec.template.metadata, spec.template.spec.container.env, spec.template.spec.container.image,
+    spec.template.spec.container.liveness_probe, spec.template.spec.container.readiness_probe, spec.template.spec.container.resources,
+    spec.template.spec.container.startup_probe, spec.update_strategy, wait_for_rollout]
+kubernetes_secret:
+  holds: secrets
+  privileges: {type: {unsafe: kubernetes.io/service-account-token}}
+  identity: [metadata.namespace, metadata.name]
+  restore: "its value, where somebody still has it"
+  routine: [binary_data, data]
+kubernetes_secret_v1:
+  holds: secrets
+  privileges: {type: {unsafe: kubernetes.io/service-account-token}}
+  identity: [metadata.namespace, metadata.name]
+  restore: "its value, where somebody still has it"
+  routine: [binary_data, data]
 kubernetes_secret_v1_data: {holds: secrets, acts: {force: {unsafe: "true"}}, beyond: "true", identity: [metadata.namespace, metadata.name], restore: "its value, where somebody still has it"}
 # In `aws-auth` of EKS these say who is who in the cluster. What they say is read wherever it stands; here it matters that nobody
 # can read what is known only after apply.
@@ -133,6 +181,9 @@ kubernetes_manifest:
   backups: {manifest.spec.template.ttl: {safe: increasing, floor: 1}, manifest.deletionPolicy: {safe: not Delete}}
   standards: {manifest.spec.policyTypes: {safe: unchanged}, manifest.spec.podSelector: {safe: exact, when: {manifest.kind: NetworkPolicy}}, manifest.spec.source.repoURL: {safe: unchanged}, manifest.spec.template.spec.serviceAccountName: {safe: unchanged}}
   identity: [manifest.kind, manifest.metadata.namespace, manifest.metadata.name]
+  routine: [
+    manifest.spec.replicas, manifest.spec.resources.requests, manifest.spec.template.metadata, manifest.spec.template.spec.containers.env,
+    manifest.spec.template.spec.containers.image, manifest.spec.template.spec.containers.resources]
 # The same objects; Manifests reads their text.
 kubectl_manifest:
   holds: unknown
@@ -209,6 +260,17 @@ kubectl_manifest:
   backups: {manifest.spec.template.ttl: {safe: increasing, floor: 1}, manifest.deletionPolicy: {safe: not Delete}}
   standards: {manifest.spec.policyTypes: {safe: unchanged}, manifest.spec.podSelector: {safe: exact, when: {manifest.kind: NetworkPolicy}}, manifest.spec.source.repoURL: {safe: unchanged}, manifest.spec.template.spec.serviceAccountName: {safe: unchanged}}
   identity: [manifest.kind, manifest.metadata.namespace, manifest.metadata.name]
+  routine: [
+    manifest.spec.replicas, manifest.spec.resources.requests, manifest.spec.template.metadata, manifest.spec.template.spec.containers.env,
+    manifest.spec.template.spec.containers.image, manifest.spec.template.spec.containers.resources]
 # No plan shows what a chart makes. Its next version is everyday; another chart, or the same from elsewhere, is not.
 # Nor does a plan show what `set_wo` says, or what a program makes of the chart. Under another name its volumes are new and empty.
-helm_release: {holds: data, settings: [values, set, set_sensitive], standards: {recreate_pods: {safe: "false"}, force_update: {safe: "false"}}, acts: {chart: {unsafe: "*"}, repository: {unsafe: "*"}, postrender.binary_path: {unsafe: "*"}, postrender.args: {unsafe: "*"}, set_wo_revision: {unsafe: "*"}, take_ownership: {unsafe: "true"}, reset_values: {unsafe: "true"}, set.name: {unsafe: ["*nameOverride", "*persistence.enabled", "*persistence.existingClaim"]}, set_sensitive.name: {unsafe: ["*nameOverride", "*persistence.enabled", "*persistence.existingClaim"]}}, beyond: "true", identity: [namespace, name], restore: nothing; a release may take volumes along}
+helm_release:
+  holds: data
+  settings: [values, set, set_sensitive]
+  standards: {recreate_pods: {safe: "false"}, force_update: {safe: "false"}}
+  acts: {chart: {unsafe: "*"}, repository: {unsafe: "*"}, postrender.binary_path: {unsafe: "*"}, postrender.args: {unsafe: "*"}, set_wo_revision: {unsafe: "*"}, take_ownership: {unsafe: "true"}, reset_values: {unsafe: "true"}, set.name: {unsafe: ["*nameOverride", "*persistence.enabled", "*persistence.existingClaim"]}, set_sensitive.name: {unsafe: ["*nameOverride", "*persistence.enabled", "*persistence.existingClaim"]}}
+  beyond: "true"
+  identity: [namespace, name]
+  restore: nothing; a release may take volumes along
+  routine: [atomic, cleanup_on_fail, max_history, timeout, wait, wait_for_jobs]

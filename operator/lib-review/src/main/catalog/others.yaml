@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 # Types of other providers whose loss cannot be undone, and the small types that every configuration uses.
 # Sources: documentation of the providers named by each prefix, and the schemas of vault 5.9, postgresql 1.26, github 5.45,
-# gitlab 16.4, dns 3.5, tls 4.3 and random 3.9.
+# gitlab 16.4, dns 3.5, tls 4.3 and random 3.9. Cloudflare's routine attributes are from the documentation of cloudflare/cloudflare 5.22.
 
 # built into the engines, and providers that keep values in the state alone
-terraform_data: {holds: nothing, replace: new-version}
+terraform_data: {holds: nothing, replace: new-version, routine: [input, output]}
 null_resource: {holds: nothing, replace: new-version}
 time_sleep: {holds: nothing, replace: new-version}
 time_rotating: {holds: nothing, replace: new-version}
@@ -31,9 +31,9 @@ archive_file: {holds: nothing, replace: new-version}
 cloudflare_zone: {holds: data, standards: {paused: {safe: "false"}}, restore: nothing; a new zone gets other name servers}
 cloudflare_record: {holds: routing, standards: {proxied: {safe: "true"}}, identity: [zone_id, name, type]}
 cloudflare_dns_record: {holds: routing, standards: {proxied: {safe: "true"}}, identity: [zone_id, name, type]}
-cloudflare_r2_bucket: {holds: data, identity: [name], restore: "a copy of its objects elsewhere"}
-cloudflare_d1_database: {holds: data, identity: [name], restore: an export that was made before}
-cloudflare_workers_kv_namespace: {holds: data, identity: [title], restore: an export that was made before}
+cloudflare_r2_bucket: {holds: data, identity: [name], restore: "a copy of its objects elsewhere", routine: [storage_class]}
+cloudflare_d1_database: {holds: data, identity: [name], restore: an export that was made before, routine: [read_replication]}
+cloudflare_workers_kv_namespace: {holds: data, identity: [title], restore: an export that was made before, routine: [title]}
 cloudflare_api_token: {holds: secrets, credential: "true", identity: [name], restore: "nothing; a new one is another credential, and each client has to get it"}
 cloudflare_zero_trust_access_application: {holds: nothing, protects: {holds: routing, by: domain}}
 cloudflare_zero_trust_access_policy: {holds: identity, exposures: {decision: {unsafe: bypass}, include.everyone: {unsafe: ["true", an empty object]}}, identity: [name]}
@@ -41,7 +41,12 @@ cloudflare_zero_trust_tunnel_cloudflared: {holds: secrets, identity: [name]}
 cloudflare_load_balancer: {holds: routing, identity: [name]}
 cloudflare_ruleset: {holds: network, standards: {rules.enabled: {safe: "true"}, rules.action: {safe: not skip}}, identity: [name]}
 cloudflare_logpush_job: {holds: actor, protections: {enabled: {safe: "true"}}}
-cloudflare_queue: {holds: data, identity: [queue_name], restore: "nothing; only those who sent the messages can send them again"}
+cloudflare_queue:
+  holds: data
+  backups: {settings.message_retention_period: {safe: increasing, floor: 1}}
+  identity: [queue_name]
+  restore: "nothing; only those who sent the messages can send them again"
+  routine: [settings.delivery_delay]
 cloudflare_r2_managed_domain: {holds: routing, exposures: {enabled: {unsafe: "true"}}}
 cloudflare_r2_bucket_lock: {holds: nothing, protects: {holds: data, by: bucket_name}}
 cloudflare_r2_bucket_lifecycle: {holds: nothing, acts: {rules.delete_objects_transition.condition.max_age: {unsafe: "*"}}, configures: bucket_name, expires: [{in: rules, when: {enabled: "true"}, after: [delete_objects_transition.condition.max_age, delete_objects_transition.condition.date], prefix: conditions.prefix}]}
@@ -49,12 +54,36 @@ cloudflare_workers_script: {holds: compute, acts: {migrations.deleted_classes: {
 cloudflare_account_member: {holds: identity, privileges: {roles: {unsafe: "*"}}, identity: [email]}
 
 # GitHub and GitLab
-github_repository: {holds: data, protections: {archive_on_destroy: {safe: "true"}}, standards: {archived: {safe: "false"}, has_wiki: {safe: "true"}}, exposures: {visibility: {unsafe: public}, private: {unsafe: "false"}}, identity: [name], restore: restoring it within 90 days}
+github_repository:
+  holds: data
+  protections: {archive_on_destroy: {safe: "true"}}
+  standards: {archived: {safe: "false"}, has_wiki: {safe: "true"}}
+  exposures: {visibility: {unsafe: public}, private: {unsafe: "false"}}
+  identity: [name]
+  restore: restoring it within 90 days
+  disrupts:
+    - effect: GitHub erases its stars and watchers for good, and detaches its forks
+      from: public
+      changes: [visibility]
+  routine: [
+    allow_auto_merge, allow_merge_commit, allow_rebase_merge, allow_squash_merge, allow_update_branch, delete_branch_on_merge,
+    has_discussions, has_downloads, has_issues, has_projects, homepage_url, is_template, merge_commit_message, merge_commit_title,
+    security_and_analysis, squash_merge_commit_message, squash_merge_commit_title, topics, vulnerability_alerts,
+    web_commit_signoff_required]
 github_branch: {holds: data, identity: [repository, branch], restore: "pushing it again from a clone"}
 github_enterprise_organization: {holds: data, identity: [name], restore: nothing; an organization takes its repositories along}
 github_organization_settings: {holds: identity, privileges: {default_repository_permission: {unsafe: [write, admin]}}}
-github_branch_protection: {holds: nothing, protects: {holds: data, by: repository_id}, protections: {pattern: {safe: unchanged}, enforce_admins: {safe: "true"}, allows_force_pushes: {safe: "false"}, allows_deletions: {safe: "false"}, require_signed_commits: {safe: "true"}, required_pull_request_reviews.required_approving_review_count: {safe: increasing, floor: 1}, required_pull_request_reviews.require_code_owner_reviews: {safe: "true"}}, privileges: {force_push_bypassers: {unsafe: "*"}, required_pull_request_reviews.pull_request_bypassers: {unsafe: "*"}}}
-github_branch_protection_v3: {holds: nothing, protects: {holds: data, by: repository}, protections: {enforce_admins: {safe: "true"}, require_signed_commits: {safe: "true"}, required_pull_request_reviews.required_approving_review_count: {safe: increasing, floor: 1}, required_pull_request_reviews.require_code_owner_reviews: {safe: "true"}}}
+github_branch_protection:
+  holds: nothing
+  protects: {holds: data, by: repository_id}
+  protections: {pattern: {safe: unchanged}, enforce_admins: {safe: "true"}, allows_force_pushes: {safe: "false"}, allows_deletions: {safe: "false"}, require_signed_commits: {safe: "true"}, required_pull_request_reviews.required_approving_review_count: {safe: increasing, floor: 1}, required_pull_request_reviews.require_code_owner_reviews: {safe: "true"}}
+  privileges: {force_push_bypassers: {unsafe: "*"}, required_pull_request_reviews.pull_request_bypassers: {unsafe: "*"}}
+  routine: [require_conversation_resolution, required_status_checks]
+github_branch_protection_v3:
+  holds: nothing
+  protects: {holds: data, by: repository}
+  protections: {enforce_admins: {safe: "true"}, require_signed_commits: {safe: "true"}, required_pull_request_reviews.required_approving_review_count: {safe: increasing, floor: 1}, required_pull_request_reviews.require_code_owner_reviews: {safe: "true"}}
+  routine: [require_conversation_resolution, required_status_checks]
 github_repository_ruleset: {holds: nothing, protects: {holds: data, by: repository}, protections: {enforcement: {safe: active}, conditions.ref_name.include: {safe: unchanged}, rules.deletion: {safe: "true"}, rules.non_fast_forward: {safe: "true"}, rules.pull_request.required_approving_review_count: {safe: increasing, floor: 1}}, privileges: {bypass_actors.actor_id: {unsafe: "*"}, conditions.ref_name.exclude: {unsafe: "?*"}}}
 github_repository_collaborator: {holds: identity, privileges: {permission: {unsafe: [admin, maintain]}}}
 github_team_repository: {holds: identity, privileges: {permission: {unsafe: [admin, maintain]}}}
@@ -65,7 +94,7 @@ github_actions_secret: {holds: secrets, replace: new-version, identity: [reposit
 github_repository_webhook: {holds: actor, acts: {configuration.url: {unsafe: "*"}}}
 # A workflow runs with all secrets of its repository.
 github_repository_file: {holds: nothing, privileges: {file: {unsafe: ".github/workflows/*"}}, identity: [repository, branch, file]}
-github_repository_collaborators: {holds: identity, privileges: {user.permission: {unsafe: [admin, maintain]}, team.permission: {unsafe: [admin, maintain]}}}
+github_repository_collaborators: {holds: identity, privileges: {user.permission: {unsafe: [admin, maintain]}, team.permission: {unsafe: [admin, maintain]}}, overwrites: "true", grants: [repository]}
 github_organization_ruleset: {holds: nothing, protects: {holds: data, by: name}, protections: {enforcement: {safe: active}, conditions.ref_name.include: {safe: unchanged}, conditions.repository_name.include: {safe: unchanged}}, privileges: {bypass_actors.actor_id: {unsafe: "*"}, conditions.ref_name.exclude: {unsafe: "?*"}, conditions.repository_name.exclude: {unsafe: "?*"}}}
 github_repository_environment: {holds: nothing, protections: {can_admins_bypass: {safe: "false"}, prevent_self_review: {safe: "true"}, reviewers: {safe: present}}, identity: [repository, environment]}
 github_actions_environment_secret: {holds: secrets, replace: new-version, identity: [repository, environment, secret_name], restore: "its value, where somebody still has it"}
@@ -75,6 +104,7 @@ github_dependabot_organization_secret: {holds: secrets, replace: new-version, id
 github_codespaces_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name], restore: "its value, where somebody still has it"}
 github_codespaces_organization_secret: {holds: secrets, replace: new-version, identity: [secret_name], restore: "its value, where somebody still has it"}
 github_codespaces_user_secret: {holds: secrets, replace: new-version, identity: [secret_name], restore: "its value, where somebody still has it"}
+github_team_members: {holds: identity, overwrites: "true", grants: [team_id], privileges: {members.role: {unsafe: maintainer}}}
 github_team_membership: {holds: identity, privileges: {role: {unsafe: maintainer}}}
 github_actions_organization_permissions: {holds: nothing, protections: {allowed_actions: {safe: not all}}}
 gitlab_project: {holds: data, protections: {archive_on_destroy: {safe: "true"}}, exposures: {visibility_level: {unsafe: public}}, acts: {container_expiration_policy.enabled: {unsafe: "true"}}, identity: [name], restore: "restoring it while its deletion is pending, or an export"}
@@ -102,7 +132,12 @@ gitlab_user: {holds: identity, privileges: {is_admin: {unsafe: "true"}}, identit
 gitlab_pipeline_schedule: {holds: actor, acts: {cron: {unsafe: "*"}}}
 
 # databases
-postgresql_database: {holds: data, standards: {allow_connections: {safe: "true"}, owner: {safe: unchanged}}, identity: [name], restore: "a dump, or a backup of its server"}
+postgresql_database:
+  holds: data
+  standards: {allow_connections: {safe: "true"}, owner: {safe: unchanged}}
+  identity: [name]
+  restore: "a dump, or a backup of its server"
+  routine: [connection_limit]
 postgresql_schema: {holds: data, protections: {drop_cascade: {safe: "false"}}, standards: {owner: {safe: unchanged}}, identity: [name], restore: "a dump, or a backup of its server"}
 postgresql_role: {holds: identity, standards: {login: {safe: "true"}}, privileges: {superuser: {unsafe: "true"}, create_role: {unsafe: "true"}, replication: {unsafe: "true"}, bypass_row_level_security: {unsafe: "true"}, roles: {unsafe: ["*superuser*", "*admin*", "pg_*", postgres]}}, identity: [name]}
 postgresql_grant: {holds: identity, privileges: {privileges: {unsafe: ALL}, role: {unsafe: public}, with_grant_option: {unsafe: "true"}}}
@@ -118,24 +153,6 @@ mysql_database: {holds: data, identity: [name], restore: "a dump, or a backup of
 mysql_user: {holds: identity, standards: {tls_option: {safe: not NONE}}, identity: [user, host]}
 mysql_grant: {holds: identity, privileges: {privileges: {unsafe: ["ALL*", SUPER, "GRANT OPTION"]}}}
 mysql_sql: {holds: actor, acts: {create_sql: {unsafe: "*"}}, beyond: "true"}
-mongodbatlas_cluster: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {cloud_backup: {safe: "true"}, pit_enabled: {safe: "true"}, retain_backups_enabled: {safe: "true"}}, standards: {encryption_at_rest_provider: {safe: not NONE}, paused: {safe: "false"}}, identity: [name], restore: "a snapshot that was kept beyond the cluster, into a new cluster"}
-mongodbatlas_advanced_cluster: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {backup_enabled: {safe: "true"}, pit_enabled: {safe: "true"}, retain_backups_enabled: {safe: "true"}}, standards: {encryption_at_rest_provider: {safe: not NONE}, paused: {safe: "false"}}, identity: [name], restore: "a snapshot that was kept beyond the cluster, into a new cluster"}
-mongodbatlas_auditing: {holds: nothing, protections: {enabled: {safe: "true"}}}
-mongodbatlas_flex_cluster: {holds: data, identity: [name], restore: a backup that lies outside of it}
-mongodbatlas_project: {holds: data, identity: [name]}
-mongodbatlas_cloud_backup_snapshot: {holds: data, restore: "nothing; a copy that is deleted is gone"}
-mongodbatlas_cloud_backup_schedule: {holds: nothing, protects: {holds: data, by: cluster_name}, backups: {policy_item_hourly.retention_value: {safe: increasing, floor: 1}, policy_item_daily.retention_value: {safe: increasing, floor: 1}, policy_item_weekly.retention_value: {safe: increasing, floor: 1}, policy_item_monthly.retention_value: {safe: increasing, floor: 1}, restore_window_days: {safe: increasing, floor: 1}, copy_settings: {safe: present}}}
-mongodbatlas_online_archive: {holds: data, acts: {criteria.expire_after_days: {unsafe: "*"}, data_expiration_rule.expire_after_days: {unsafe: "*"}}, beyond: "true", expires: [{after: data_expiration_rule.expire_after_days}]}
-snowflake_database: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [name], restore: "UNDROP, within its time of retention"}
-snowflake_schema: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [database, name], restore: "UNDROP, within its time of retention"}
-snowflake_table: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [database, schema, name], restore: "UNDROP, within its time of retention"}
-snowflake_execute: {holds: actor, acts: {execute: {unsafe: "*"}}, beyond: "true"}
-snowflake_unsafe_execute: {holds: actor, acts: {execute: {unsafe: "*"}}, beyond: "true"}
-snowflake_network_policy: {holds: network, doors: [{sources: allowed_ip_list}], identity: [name]}
-snowflake_grant_privileges_to_account_role: {holds: identity, privileges: {all_privileges: {unsafe: "true"}, with_grant_option: {unsafe: "true"}}}
-snowflake_share: {holds: identity, privileges: {accounts: {unsafe: "*"}}, identity: [name]}
-mongodbatlas_project_ip_access_list: {holds: network, doors: [{sources: [cidr_block, ip_address]}]}
-mongodbatlas_database_user: {holds: secrets, privileges: {roles.role_name: {unsafe: ["*Admin*", "*AnyDatabase", root]}}, credential: "true", identity: [username], restore: "making it again, with its password and its rights"}
 
 # vaults and DNS
 vault_mount: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
@@ -222,6 +239,3 @@ okta_app_signon_policy_rule: {holds: nothing, protections: {factor_mode: {safe: 
 datadog_security_monitoring_rule: {holds: actor, protections: {enabled: {safe: "true"}}, identity: [name]}
 datadog_downtime_schedule: {holds: actor, acts: {scope: {unsafe: "\\*"}}}
 datadog_logs_index: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [name]}
-# Mongey/kafka and confluentinc/confluent, by their documentation.
-kafka_topic: {holds: data, settings: [config], identity: [name], restore: nothing; Kafka keeps no copy of a topic}
-confluent_kafka_topic: {holds: data, settings: [config], identity: [topic_name], restore: nothing; Kafka keeps no copy of a topic}

@@ -9,7 +9,9 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Glob;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
+import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import dev.holdpoint.core.verdict.catalog.UpdateEffects;
 import dev.holdpoint.e2e.aws.AwsPackage;
 import dev.holdpoint.e2e.aws.ProviderPackage;
 import dev.holdpoint.e2e.cluster.Command;
@@ -146,6 +148,7 @@ class CatalogSchemaTest {
 
     /** Everything that an entry calls an attribute. */
     private static Stream<String> paths(TypeFacts facts) {
+        UpdateEffects effects = facts.traits().effects();
         return Stream.of(
                         facts.protections().entrySet().stream().flatMap(one -> paths(one.getKey(), one.getValue())),
                         facts.traits().settings().stream(),
@@ -159,19 +162,14 @@ class CatalogSchemaTest {
                         facts.traits().holders().stream(),
                         facts.traits().serves().stream(),
                         facts.traits().filled().stream(),
+                        facts.traits().grants().stream(),
+                        effects.routine().stream(),
+                        effects.watched().stream(),
+                        effects.wipes().stream()
+                                .flatMap(it -> Stream.concat(Stream.of(it.target()), it.when().keySet().stream())),
                         facts.traits().ingresses().stream()
-                                .flatMap(ingress -> Stream.of(
-                                                ingress.sources().stream(),
-                                                ingress.ports().stream(),
-                                                ingress.unless().stream(),
-                                                Stream.of(ingress.of()).filter(name -> !name.isEmpty()),
-                                                Stream.of(ingress.protocol()).filter(name -> !name.isEmpty()),
-                                                ingress.when().keySet().stream())
-                                        .flatMap(names -> names)
-                                        .flatMap(name -> Stream.of(name.split("-")))
-                                        .map(name -> name.startsWith("^")
-                                                ? name.substring(1)
-                                                : ingress.in().isEmpty() ? name : ingress.in() + "." + name)))
+                                .map(Traits.Ingress::of)
+                                .filter(name -> !name.isEmpty()))
                 .flatMap(names -> names);
     }
 
@@ -201,7 +199,7 @@ class CatalogSchemaTest {
             return true;
         }
         // The one text that the catalog reads as a document; no schema says what stands in it.
-        if (path.equals("schema.name") && type.asText().equals("string")) {
+        if (path.startsWith("schema.") && type.asText().equals("string")) {
             return true;
         }
         // Blocks that are written as attributes have the type ["list", ["object", {NAME: TYPE}]].

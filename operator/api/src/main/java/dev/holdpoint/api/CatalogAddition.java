@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
-/** Says what a type, or the things at certain addresses, hold. May only tighten. */
+/** Describes a resource type, or the resources at certain addresses. Only {@link #routine} can silence a finding. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class CatalogAddition {
     @Size(max = 128)
@@ -24,4 +24,9 @@ public final class CatalogAddition {
     @Size(max = 16)
     @JsonPropertyDescription("Paths of attributes that must stay true.")
     public List<@Size(max = 128) String> protections;
+
+    @Size(max = 64)
+    @JsonPropertyDescription(
+            "Paths of attributes whose update keeps the data, with everything below them. Silences only the finding guarded-update.")
+    public List<@Size(max = 128) String> routine;
 }

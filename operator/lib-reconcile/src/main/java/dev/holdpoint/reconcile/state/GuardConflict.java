@@ -54,6 +54,8 @@ record GuardConflict(String stack, String guard, CloudResource resource, List<Ou
                 "To drop this template's duplicate, first apply `DeletionPolicy: Retain` to it.";
             case CloudTarget.Same same ->
                 "To drop this stack's duplicate, use a `removed` block with `destroy = false`.";
+            case CloudTarget.InGroup group ->
+                "Set `deployment_mode` to `Incremental`, or deploy into a resource group of its own.";
             case CloudTarget.Linked linked -> "Make this edit in " + stack + ".";
             case CloudTarget.Namesake namesake -> "Give the new resource another name.";
         };

@@ -7,6 +7,7 @@ import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import dev.holdpoint.core.verdict.catalog.UpdateEffects;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the catalog says of one type, while it is read. */
 final class CatalogEntry {
@@ -39,6 +42,10 @@ final class CatalogEntry {
     private final List<String> serves = new ArrayList<>();
     private final List<String> filled = new ArrayList<>();
     private final List<String> identity = new ArrayList<>();
+    private final List<String> grants = new ArrayList<>();
+    private final Set<String> routine = new LinkedHashSet<>();
+    private final List<UpdateEffects.Disruption> disruptions = new ArrayList<>();
+    private final List<UpdateEffects.Wipe> wipes = new ArrayList<>();
     private final List<TypeFacts.Protector> protector = new ArrayList<>();
     private final Map<String, Map<String, Holds>> where = new LinkedHashMap<>();
 
@@ -60,18 +67,12 @@ final class CatalogEntry {
             case "exposures" -> warned(exposures);
             case "privileges" -> warned(privileges);
             case "acts" -> warned(acts);
-            case "doors" -> {
-                demand(parser.currentToken() == JsonToken.START_ARRAY, "doors is a list");
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    ingresses.add(CatalogFiles.ingress(parser, place));
-                }
-            }
-            case "expires" -> {
-                demand(parser.currentToken() == JsonToken.START_ARRAY, "expires is a list");
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    expires.add(expiry());
-                }
-            }
+            case "doors" -> list(name, any -> ingresses.add(CatalogFiles.ingress(parser, place)));
+            case "expires" -> list(name, any -> expires.add(expiry()));
+            case "disrupts" -> list(name, any -> disruptions.add(disruption()));
+            case "wipes" -> list(name, any -> wipes.add(wipe()));
+            case "routine" -> routine.addAll(CatalogFiles.words(parser, place));
+            case "grants" -> grants.addAll(CatalogFiles.words(parser, place));
             case "policies" -> policies.addAll(CatalogFiles.words(parser, place));
             case "holders" -> holders.addAll(CatalogFiles.words(parser, place));
             case "serves" -> serves.addAll(CatalogFiles.words(parser, place));
@@ -81,6 +82,45 @@ final class CatalogEntry {
             case "where" -> CatalogFiles.each(parser, place, path -> where.put(path, told()));
             default -> throw new IllegalArgumentException(place + ": there is no field " + name);
         }
+    }
+
+    private void list(String name, CatalogFiles.Field item) throws IOException {
+        demand(parser.currentToken() == JsonToken.START_ARRAY, name + " is a list");
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            item.read(name);
+        }
+    }
+
+    private UpdateEffects.Disruption disruption() throws IOException {
+        Map<String, List<String>> fields = new HashMap<>();
+        CatalogFiles.each(parser, place, name -> {
+            switch (name) {
+                case "changes", "from" -> fields.put(name, CatalogFiles.words(parser, place));
+                case "effect" -> fields.put(name, List.of(CatalogFiles.word(parser, place)));
+                default -> throw new IllegalArgumentException(place + ": disrupts has no field " + name);
+            }
+        });
+        demand(fields.containsKey("changes") && fields.containsKey("effect"), "disrupts needs changes and effect");
+        return new UpdateEffects.Disruption(
+                fields.get("changes"),
+                Set.copyOf(fields.getOrDefault("from", List.of())),
+                fields.get("effect").getFirst());
+    }
+
+    private UpdateEffects.Wipe wipe() throws IOException {
+        Map<String, String> fields = new HashMap<>();
+        Map<String, Set<String>> when = new TreeMap<>();
+        CatalogFiles.each(parser, place, name -> {
+            switch (name) {
+                case "target", "harm" -> fields.put(name, CatalogFiles.word(parser, place));
+                case "when" ->
+                    CatalogFiles.each(
+                            parser, place, path -> when.put(path, Set.copyOf(CatalogFiles.words(parser, place))));
+                default -> throw new IllegalArgumentException(place + ": wipes has no field " + name);
+            }
+        });
+        demand(fields.containsKey("target") && fields.containsKey("harm"), "wipes needs target and harm");
+        return new UpdateEffects.Wipe(fields.get("target"), when, fields.get("harm"));
     }
 
     private ExpiryRule expiry() throws IOException {
@@ -175,7 +215,25 @@ final class CatalogEntry {
                 CatalogFiles.flag(words, "beyond", place),
                 CatalogFiles.flag(words, "overwrites", place),
                 List.copyOf(expires),
-                Optional.ofNullable(words.get("configures")));
+                Optional.ofNullable(words.get("configures")),
+                grants,
+                new UpdateEffects(routine, watched(), disruptions, wipes));
+    }
+
+    /** A protection that only has to be present says nothing about its values, and {@code settings} are judged by name alone. */
+    private Set<String> watched() {
+        return Stream.of(
+                        protections.keySet().stream()
+                                .filter(path -> !(protections.get(path) instanceof SafeSide.Present)),
+                        exposures.keySet().stream(),
+                        privileges.keySet().stream(),
+                        acts.keySet().stream(),
+                        policies.stream(),
+                        ingresses.stream().flatMap(Traits.Ingress::paths),
+                        expires.stream().filter(rule -> !rule.isForTemplates()).flatMap(ExpiryRule::paths),
+                        disruptions.stream().flatMap(it -> it.changes().stream()))
+                .flatMap(paths -> paths)
+                .collect(Collectors.toSet());
     }
 
     private void demand(boolean holds, String otherwise) {

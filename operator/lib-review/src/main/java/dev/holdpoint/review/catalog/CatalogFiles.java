@@ -190,6 +190,7 @@ public final class CatalogFiles {
             case "exact" -> new SafeSide.Exact();
             case "present" -> new SafeSide.Present();
             case "unchanged" -> new SafeSide.Same();
+            case "unchanged or renamed" -> new SafeSide.Same(true);
             default -> safe.startsWith(WITH) ? settings(safe.substring(WITH.length()), place) : value(safe);
         };
     }

@@ -79,9 +79,8 @@ final class CloudFormationFormat implements TemplateFormat {
 
     private String catalogType(String name) {
         int last = name.lastIndexOf("::");
-        String words = (name.substring(0, last).replace("::", "_") + "_"
-                        + name.substring(last + 2).replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "_"))
-                .toLowerCase(Locale.ROOT);
+        String words = name.substring(0, last).replace("::", "_").toLowerCase(Locale.ROOT) + "_"
+                + TemplateType.snakeCase(name.substring(last + 2));
         String flat = words.replace("_", "");
         // Terraform omits the service from the names of most EC2 types.
         return catalogTypes.getOrDefault(flat, catalogTypes.getOrDefault(flat.replaceFirst("^awsec2", "aws"), words));

@@ -168,7 +168,8 @@ public final class EffectivePolicies {
                         one.type == null ? "" : one.type,
                         one.address == null ? "" : one.address,
                         holds(one.holds),
-                        orEmpty(one.protections)));
+                        orEmpty(one.protections),
+                        orEmpty(one.routine)));
             }
         }
         return all;

@@ -3,6 +3,7 @@ package dev.holdpoint.review.redaction;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -110,7 +111,13 @@ public final class Patterns {
 
     /** The text without what looks like a secret. */
     public static String scrub(String text) {
-        return IMAGE_OF_COMMIT.matcher(text).matches() ? withoutShapes(text) : randomWords(withoutShapes(text));
+        return scrub(text, word -> false);
+    }
+
+    /** @param isPublic words that stay although they look random */
+    static String scrub(String text, Predicate<String> isPublic) {
+        String rest = withoutShapes(text);
+        return IMAGE_OF_COMMIT.matcher(text).matches() ? rest : randomWords(rest, isPublic);
     }
 
     /** The text without what has the shape of a credential; what is only random stays, as in names that people chose. */
@@ -148,7 +155,7 @@ public final class Patterns {
         return new String(letters);
     }
 
-    private static String randomWords(String text) {
+    private static String randomWords(String text, Predicate<String> isPublic) {
         if (!hasLongWord(text)) {
             return text;
         }
@@ -161,7 +168,11 @@ public final class Patterns {
                             .matcher(text.substring(digest, Math.min(text.length(), digest + 8 + 64)))
                             .matches();
             matcher.appendReplacement(
-                    out, Matcher.quoteReplacement(image || !random(matcher.group()) ? matcher.group() : "(masked)"));
+                    out,
+                    Matcher.quoteReplacement(
+                            image || !random(matcher.group()) || isPublic.test(matcher.group())
+                                    ? matcher.group()
+                                    : "(masked)"));
         }
         matcher.appendTail(out);
         return out.toString();

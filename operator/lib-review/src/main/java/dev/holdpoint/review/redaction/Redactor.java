@@ -72,6 +72,7 @@ public final class Redactor {
     private Taint around = new Taint(Set.of());
 
     private final ShortSecrets shortOnes = new ShortSecrets();
+    private final PublicIds ids = new PublicIds();
     private final SchemaNames schema;
     private Set<String> templateNames = Set.of();
     private Map<PlannedAction, Map<String, EncodedDocument.Sides>> inPart = Map.of();
@@ -140,8 +141,10 @@ public final class Redactor {
             changed.add(action.address());
             action.previousAddress().ifPresent(changed::add);
             redactor.noteShort(action);
+            redactor.ids.add(action);
         }
         plan.drift().forEach(redactor::noteShort);
+        plan.drift().forEach(redactor.ids::add);
         plan.actions().forEach(redactor::noteShownKeys);
         changed.addAll(plan.prior());
         changed.addAll(inTemplates);
@@ -259,7 +262,7 @@ public final class Redactor {
     private String ownSentence(String text, boolean remedy) {
         boolean[] quoted = {false};
         return aroundAddresses(text, between -> {
-            String[] parts = taint.scrub(Patterns.scrub(taint.scrub(between, true)), true)
+            String[] parts = taint.scrub(Patterns.scrub(taint.scrub(between, true), ids::contains), true)
                     .split("`", -1);
             for (int i = 0; i < parts.length; i++) {
                 quoted[0] ^= i > 0;
@@ -312,7 +315,7 @@ public final class Redactor {
                     .map(Patterns::withoutShapes)
                     .collect(Collectors.joining("::"));
         }
-        return taint.scrub(Patterns.scrub(taint.scrub(text)));
+        return taint.scrub(Patterns.scrub(taint.scrub(text), ids::contains));
     }
 
     /** An identifier of a cloud resource. The IDs of RDS look random and are no secret, so only a mark hides them. */

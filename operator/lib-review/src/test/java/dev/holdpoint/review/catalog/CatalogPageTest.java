@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import dev.holdpoint.core.verdict.catalog.UpdateEffects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,6 +47,7 @@ class CatalogPageTest {
 
                 The catalog says what each resource type contains, and which attributes protect or expose it. Data, keys and secrets
                 do not come back by applying again. Destroying a type that is not listed requires two approvals.
+                So does updating an attribute of a guarded resource that is [not listed here](what-a-guard-covers.md#unknown-updates).
                 `ChangePolicy.spec.catalog` can add types and tighten these, or you can [add one here](../../CONTRIBUTING.md#add-a-resource-type).
                 """.formatted(catalog.types().size()));
         providers.forEach((provider, types) -> {
@@ -83,7 +86,17 @@ class CatalogPageTest {
         if (facts.traits().overwrites()) {
             all.add("writes over what has its name");
         }
+        UpdateEffects effects = facts.traits().effects();
+        effects.disruptions().forEach(it -> all.add("disruptive: " + names(it.changes())));
+        effects.wipes().forEach(it -> all.add("`" + it.target() + "` names a resource that it may wipe"));
+        if (!effects.routine().isEmpty()) {
+            all.add("routine: " + names(effects.routine()));
+        }
         return all.stream().collect(Collectors.joining("; "));
+    }
+
+    private static String names(Collection<String> paths) {
+        return paths.stream().sorted().collect(Collectors.joining("`, `", "`", "`"));
     }
 
     private static String safe(SafeSide side) {
@@ -97,7 +110,7 @@ class CatalogPageTest {
             case SafeSide.Present p -> "set";
             case SafeSide.Not(var word) -> "anything but " + word;
             case SafeSide.Ranked(var words) -> "no lower among " + String.join(", ", words);
-            case SafeSide.Same s -> "as it is";
+            case SafeSide.Same(var renames) -> renames ? "as it is, or is renamed" : "as it is";
             case SafeSide.With(var settings) -> "with " + String.join(", ", settings);
         };
     }

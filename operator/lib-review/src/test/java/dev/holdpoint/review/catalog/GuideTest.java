@@ -47,6 +47,8 @@ class GuideTest {
                         schema.at("/sides/additionalProperties/properties"),
                         schema.at("/warned/additionalProperties/properties"),
                         schema.at("/expiry/properties"),
+                        schema.at("/disruption/properties"),
+                        schema.at("/wipe/properties"),
                         schema.at("/door/properties"))
                 .flatMap(properties -> properties.properties().stream())
                 .map(Map.Entry::getKey)

@@ -25,15 +25,14 @@ class GuardedCatalogTest {
     private static final String ID = "/accounts/1/stores/orders";
 
     /** Matched against {@code TYPE PATH}. */
-    private static final Pattern EXCEPTIONS = Pattern.compile(
-            String.join(
-                    "|",
-                    // Logs and container images.
-                    ".*_log(ging)?_.* .*retention.*|aws_(config_retention|securitylake).*|aws_ecr_lifecycle_policy .*|.* (cleanup_polic|container_expiration|retention_policy_in_days).*",
-                    // These delete nothing.
-                    ".* .*(kms_|transition.storage|tier_to_archive|is_locked|name_servers|forward_to|expiration_date|not_before_date).*|azurerm_storage_object_replication .*",
-                    // Documents and options whose effect Holdpoint cannot work out.
-                    "aws_opensearchserverless_lifecycle_policy .*|google_managed_kafka_topic configs|azurerm_managed_redis default_database.*|.* exclude_disk_luns"));
+    private static final Pattern EXCEPTIONS = Pattern.compile(String.join(
+            "|",
+            // Logs and container images.
+            ".*_log(ging)?_.* .*retention.*|aws_(config_retention|securitylake).*|aws_ecr_lifecycle_policy .*|.* (cleanup_polic|container_expiration|retention_policy_in_days).*",
+            // These delete nothing.
+            ".* .*(kms_|transition.storage|tier_to_archive|is_locked|name_servers|forward_to|expiration_date|not_before_date).*|azurerm_storage_object_replication .*",
+            // Documents and options whose effect Holdpoint cannot work out.
+            "aws_opensearchserverless_lifecycle_policy .*|google_managed_kafka_topic configs|.* exclude_disk_luns"));
 
     private static Stream<TypeFacts> types() {
         return GuardedPlan.CATALOG.types().stream().sorted().map(type -> GuardedPlan.CATALOG.facts(type, type));

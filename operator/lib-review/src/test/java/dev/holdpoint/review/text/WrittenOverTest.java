@@ -10,7 +10,7 @@ class WrittenOverTest {
     @ParameterizedTest(name = "{0} {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         google_sql_database_instance | {"restore_backup_context": []} | {"restore_backup_context": [{"backup_run_id": 17, "instance_id": "shop"}]} | {} | `restore_backup_context` is set: a backup overwrites the current data.
-        google_sql_database_instance | {"name": "shop"} | {"name": "shop"} | {"restore_backup_context": true} | `restore_backup_context` is set: a backup overwrites the current data.
+        google_sql_database_instance | {"name": "shop"} | {"name": "shop"} | {"restore_backup_context": true} | `restore_backup_context` is known only after apply. If it is set, a backup overwrites the current data.
         google_sql_database_instance | {"backupdr_backup": null} | {"backupdr_backup": "projects/x/backups/1"} | {} | `backupdr_backup` is set: a backup overwrites the current data.
         acme_database | {"point_in_time_restore_context": []} | {"point_in_time_restore_context": [{"point_in_time": "2026"}]} | {} | `point_in_time_restore_context` is set: a backup overwrites the current data.
         mongodbatlas_cloud_backup_snapshot_restore_job | null | {"cluster_name": "shop"} | {} | Restores a backup, overwriting the data at its target.

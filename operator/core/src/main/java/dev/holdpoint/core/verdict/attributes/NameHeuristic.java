@@ -28,6 +28,8 @@ public enum NameHeuristic {
     MODERN,
     /** Any other word is news: whoever stands in {@code name_servers} answers for all that is called by a name. */
     LEADS,
+    /** Kafka's {@code cleanup.policy}. */
+    CLEANS,
     NOTHING;
 
     private static final Set<String> ON = Set.of("true", "on", "enabled", "enable", "active", "allow", "1");
@@ -124,7 +126,7 @@ public enum NameHeuristic {
         }
         String both = parent + "_" + name;
         if (both.endsWith(CLEANUP)) {
-            return LEADS;
+            return CLEANS;
         }
         if (DEFINITIONS.matcher(both).find()) {
             return GUARDS;
@@ -158,6 +160,7 @@ public enum NameHeuristic {
                 Set<Value> old = Frozen.set(before);
                 yield after.stream().anyMatch(one -> one.plain().isPresent() && !old.contains(one));
             }
+            case CLEANS -> CleanupPolicy.loss(before, after).isPresent();
             case NOTHING -> false;
         };
     }
@@ -170,6 +173,7 @@ public enum NameHeuristic {
             case KEEPS -> count(OFF, set) > 0 || set.stream().anyMatch(NameHeuristic::isNumber);
             case KEEPS_MESSAGES -> !isEndless(set);
             case LEADS -> true;
+            case CLEANS -> lowers(List.of(), set);
             case MODERN, NOTHING -> false;
         };
     }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The facts about resource types. They are data, not code; policies can add to them, but only to tighten. */
+/** The facts about resource types. They are data, not code. Policies can tighten them, and list more routine attributes. */
 public final class Catalog {
     private final Set<String> types;
 
@@ -100,34 +100,32 @@ public final class Catalog {
 
     /** What is known of a thing of this type at this address. */
     public TypeFacts facts(String type, String address) {
-        return tightened(type, address, plain(type));
+        return tightened(type, address, plain(type, Value.nothing(), Value.nothing()));
     }
 
-    private TypeFacts plain(String type) {
+    private TypeFacts plain(String type, Value before, Value after) {
+        return cloudFormation
+                .generated(type)
+                .map(generated -> GeneratedFacts.of(type, generated, this::listed, before, after))
+                .orElseGet(() -> listed(type));
+    }
+
+    private TypeFacts listed(String type) {
         return types.contains(type)
                 ? known.apply(type)
                 : families.stream()
                         .filter(family -> Glob.matches(family, type))
                         .findFirst()
                         .map(known)
-                        .orElseGet(() -> unlisted(type));
-    }
-
-    /** A table stores data under its generated type too, although the catalog does not know those attributes. */
-    private TypeFacts unlisted(String type) {
-        return cloudFormation
-                .generated(type)
-                .map(it -> it.holds().orElseGet(() -> plain(it.catalogType()).holds()))
-                .filter(Holds::stateful)
-                .map(holds -> TypeFacts.unknown(type).tightened(holds, List.of(), false))
-                .orElseGet(() -> TypeFacts.unknown(type));
+                        .orElseGet(() -> TypeFacts.unknown(type));
     }
 
     /** The same, where some of a type hold more than others and its attributes tell. Where it stood before a move, it has that type. */
     public TypeFacts facts(PlannedAction action, String address) {
         boolean before = action.previousAddress().filter(address::equals).isPresent();
         String type = before ? Address.type(address) : action.type();
-        return tightened(type, address, plain(type).of(action.before(), action.after()));
+        return tightened(
+                type, address, plain(type, action.before(), action.after()).of(action.before(), action.after()));
     }
 
     private TypeFacts tightened(String type, String address, TypeFacts plain) {
@@ -136,7 +134,10 @@ public final class Catalog {
             if (addition.covers(type, address)) {
                 CatalogAddend addend = addition.addend();
                 facts = facts.tightened(
-                        addend.holds(), addend.mustStayTrue(), !addend.type().isEmpty());
+                        addend.holds(),
+                        addend.mustStayTrue(),
+                        addend.routine(),
+                        !addend.type().isEmpty());
             }
         }
         return facts;

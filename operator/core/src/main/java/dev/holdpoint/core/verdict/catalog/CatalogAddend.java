@@ -11,10 +11,17 @@ import java.util.stream.Collectors;
  * @param address exact address, or a pattern in which {@code *} stands for anything within one name; empty for any
  * @param holds the kind of content that such a resource has
  * @param mustStayTrue attribute paths
+ * @param routine attribute paths whose update a guard does not ask about
  */
-public record CatalogAddend(String type, String address, Holds holds, List<String> mustStayTrue) {
+public record CatalogAddend(String type, String address, Holds holds, List<String> mustStayTrue, List<String> routine) {
     public CatalogAddend {
         mustStayTrue = List.copyOf(mustStayTrue);
+        routine = List.copyOf(routine);
+    }
+
+    /** Without routine attributes. */
+    public CatalogAddend(String type, String address, Holds holds, List<String> mustStayTrue) {
+        this(type, address, holds, mustStayTrue, List.of());
     }
 
     /** The address as a pattern over whole addresses. */

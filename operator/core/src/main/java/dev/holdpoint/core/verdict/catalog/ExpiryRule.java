@@ -1,8 +1,12 @@
 package dev.holdpoint.core.verdict.catalog;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where a resource type has rules that delete data after some time. Paths are relative to one rule.
@@ -31,6 +35,30 @@ public record ExpiryRule(
     /** The attributes of the resource that contain the rules. */
     public List<String> attributes() {
         return in.isEmpty() ? after : List.of(in);
+    }
+
+    /** All attributes that say what is deleted and when, from the top of the resource. */
+    public Stream<String> paths() {
+        return Stream.of(when.keySet(), after, versions, archived.keySet(), least, prefix, only)
+                .flatMap(Collection::stream)
+                .map(path -> in.isEmpty() ? path : in + "." + path);
+    }
+
+    /** The same rule with its attributes in another spelling. */
+    ExpiryRule withPaths(UnaryOperator<String> spelling) {
+        UnaryOperator<List<String>> list = paths -> paths.stream().map(spelling).toList();
+        UnaryOperator<Map<String, Set<String>>> map = conditions -> conditions.entrySet().stream()
+                .collect(Collectors.toMap(it -> spelling.apply(it.getKey()), Map.Entry::getValue));
+        return new ExpiryRule(
+                spelling.apply(in),
+                map.apply(when),
+                list.apply(after),
+                list.apply(versions),
+                map.apply(archived),
+                list.apply(least),
+                list.apply(prefix),
+                list.apply(only),
+                zero);
     }
 
     /** Whether the paths are CloudFormation's, which start with a capital. */

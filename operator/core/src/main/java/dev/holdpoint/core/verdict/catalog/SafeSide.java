@@ -133,12 +133,18 @@ public sealed interface SafeSide {
     /**
      * What it was: of two schedules nobody can tell which protects less. Another time of the same day is the same, and a list
      * or map may grow.
+     *
+     * @param renames whether the provider renames the items of a list whose length stays the same
      */
-    record Same() implements SafeSide {
+    record Same(boolean renames) implements SafeSide {
         /** The first two words of a cron expression, where they are one minute and one hour. */
         private static final Pattern TIME = Pattern.compile("^(cron\\()?\\d+ +\\d+ +");
 
         private static final Value OFF = new Value.Flag(false);
+
+        public Same() {
+            this(false);
+        }
 
         /** The items of a list, the entries of a map, or the value itself. */
         private static Stream<Value> parts(Value value) {
@@ -160,6 +166,9 @@ public sealed interface SafeSide {
         }
 
         private boolean gone(List<Value> before, List<Value> after) {
+            if (renames && before.size() == after.size() && after.stream().allMatch(SafeSide::there)) {
+                return false;
+            }
             Set<Value> now = after.stream().flatMap(Same::parts).collect(Collectors.toSet());
             return before.stream().flatMap(Same::parts).anyMatch(part -> there(part) && !now.contains(part));
         }
@@ -221,7 +230,7 @@ public sealed interface SafeSide {
             case Present p -> count(before, SafeSide::there) > count(after, SafeSide::there);
             case Ranked ranked -> ranked.least(after) < ranked.least(before);
             case Rising rising -> rising.fell(before, after);
-            case Exact e -> !Canonical.of(new Value.Many(before)).equals(Canonical.of(new Value.Many(after)));
+            case Exact e -> !written(before).equals(written(after));
             case Falling f -> Falling.most(after).compareTo(Falling.most(before)) > 0;
             case Partly partly -> partly.side().lowers(partly.among(before), partly.among(after));
         };
@@ -246,6 +255,14 @@ public sealed interface SafeSide {
     private static boolean left(List<Value> before, List<Value> after, Predicate<Value> safe) {
         List<Value> old = items(before);
         return old.stream().anyMatch(safe) && count(items(after), safe.negate()) > count(old, safe.negate());
+    }
+
+    /** Providers write a value that is not set as null or as empty. */
+    private static List<Value> written(List<Value> values) {
+        return values.stream()
+                .map(Canonical::of)
+                .filter(value -> !value.isEmpty())
+                .toList();
     }
 
     /** An attribute may be a list of words. */

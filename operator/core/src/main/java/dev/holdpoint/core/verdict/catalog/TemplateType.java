@@ -1,8 +1,10 @@
 package dev.holdpoint.core.verdict.catalog;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The facts about one CloudFormation resource type. A path joins property names with dots, and {@code *} is every item of a list.
@@ -25,10 +27,17 @@ public record TemplateType(
         List<String> routine,
         boolean deletesFirst,
         Map<String, String> watched) {
+    private static final Pattern WORD_START = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
+
     public TemplateType {
         names = List.copyOf(names);
         replaces = List.copyOf(replaces);
         mayReplace = List.copyOf(mayReplace);
         routine = List.copyOf(routine);
+    }
+
+    /** Terraform's spelling of a CloudFormation name: {@code db_instance_class} for {@code DBInstanceClass}. */
+    public static String snakeCase(String name) {
+        return WORD_START.matcher(name).replaceAll("_").toLowerCase(Locale.ROOT);
     }
 }

@@ -32,6 +32,8 @@ import java.util.stream.Stream;
  * @param overwrites whether making one writes over what has its name already
  * @param expires its rules that delete data after some time
  * @param configures the attribute that names the resource whose data it acts on
+ * @param grants attributes that name the object whose whole list of permissions it sets
+ * @param effects the known effects of its updates
  */
 public record Traits(
         Map<String, Set<String>> exposures,
@@ -50,26 +52,11 @@ public record Traits(
         boolean beyond,
         boolean overwrites,
         List<ExpiryRule> expires,
-        Optional<String> configures) {
+        Optional<String> configures,
+        List<String> grants,
+        UpdateEffects effects) {
     /** Nobody and nothing. */
-    public static final Traits NONE = new Traits(
-            Map.of(),
-            List.of(),
-            Map.of(),
-            List.of(),
-            false,
-            Set.of(),
-            Set.of(),
-            Set.of(),
-            List.of(),
-            Map.of(),
-            List.of(),
-            List.of(),
-            Set.of(),
-            false,
-            false,
-            List.of(),
-            Optional.empty());
+    public static final Traits NONE = ofProperties(false, Set.of(), Set.of(), Set.of(), List.of(), UpdateEffects.NONE);
 
     /** In lists of values: where the attribute is not set. */
     public static final String ABSENT = "absent";
@@ -90,6 +77,62 @@ public record Traits(
         holders = List.copyOf(holders);
         serves = List.copyOf(serves);
         filled = Frozen.set(filled);
+        grants = List.copyOf(grants);
+    }
+
+    /** The traits that carry over to a resource with CloudFormation's properties. */
+    public static Traits ofProperties(
+            boolean credential,
+            Set<String> backups,
+            Set<String> standards,
+            Set<String> contents,
+            List<ExpiryRule> expires,
+            UpdateEffects effects) {
+        return new Traits(
+                Map.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                credential,
+                backups,
+                standards,
+                contents,
+                List.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                Set.of(),
+                false,
+                false,
+                expires,
+                Optional.empty(),
+                List.of(),
+                effects);
+    }
+
+    Traits withRoutine(List<String> more) {
+        return more.isEmpty()
+                ? this
+                : new Traits(
+                        exposures,
+                        ingresses,
+                        privileges,
+                        policies,
+                        credential,
+                        backups,
+                        standards,
+                        contents,
+                        settings,
+                        acts,
+                        holders,
+                        serves,
+                        filled,
+                        beyond,
+                        overwrites,
+                        expires,
+                        configures,
+                        grants,
+                        effects.withRoutine(more));
     }
 
     /** Blocks that matter and that only somebody's configuration can bring to a new thing. */
@@ -138,6 +181,15 @@ public record Traits(
             when = Frozen.map(when);
             unless = List.copyOf(unless);
             to = List.copyOf(to);
+        }
+
+        /** The attributes that say who may come in, from the top of the resource. */
+        public Stream<String> paths() {
+            return Stream.of(sources, ports, unless, List.of(protocol), List.copyOf(when.keySet()))
+                    .flatMap(List::stream)
+                    .filter(name -> !name.isEmpty())
+                    .flatMap(name -> Stream.of(name.split("-", -1)))
+                    .map(name -> name.startsWith("^") ? name.substring(1) : in.isEmpty() ? name : in + "." + name);
         }
     }
 }

@@ -182,11 +182,11 @@ public record TypeFacts(
     }
 
     /**
-     * With what a policy adds: heavier or equal, never lighter.
+     * With what a policy adds. The content gets heavier or stays, and never gets lighter.
      *
      * @param named whether it says so of the type; of a place alone, nobody knows what stands there
      */
-    TypeFacts tightened(Holds more, List<String> mustStayTrue, boolean named) {
+    TypeFacts tightened(Holds more, List<String> mustStayTrue, List<String> routine, boolean named) {
         Map<String, SafeSide> stay = new LinkedHashMap<>(protections);
         mustStayTrue.forEach(path -> stay.putIfAbsent(path, new SafeSide.Only("true")));
         Set<Holds> every = new HashSet<>(all);
@@ -200,7 +200,7 @@ public record TypeFacts(
                 newVersion && !more.stateful(),
                 protects,
                 identity,
-                traits,
+                traits.withRoutine(routine),
                 restore,
                 where);
     }

@@ -60,20 +60,21 @@ final class ActsLater implements Check {
         List<Finding> found = new ArrayList<>(TemplateFindings.in(seen));
         ComparisonBudget effort = new ComparisonBudget(seen.classified().size());
         for (ClassifiedChange one : seen.arriving()) {
-            List<String> armed = isForNewResource(seen, one)
+            Map<String, String> armed = isForNewResource(seen, one)
                             || one.stack().filter(TemplateRole.Stack::expanded).isPresent()
-                    ? List.of()
-                    : armed(seen, effort, one).entrySet().stream()
-                            .filter(acts -> !(acts.getValue().equals(Exposed.UNKNOWN)
-                                    && acts.getKey().equals(AIM)
-                                    && isTool(seen, one)))
-                            .map(acts ->
-                                    "`" + acts.getKey() + "` " + becomes(seen, one, acts.getKey(), acts.getValue()))
-                            .toList();
+                    ? new LinkedHashMap<>()
+                    : armed(seen, effort, one);
+            if (Exposed.UNKNOWN.equals(armed.get(AIM)) && isTool(seen, one)) {
+                armed.remove(AIM);
+            }
             if (!armed.isEmpty()) {
+                List<String> changes = armed.entrySet().stream()
+                        .map(acts -> "`" + acts.getKey() + "` " + becomes(seen, one, acts.getKey(), acts.getValue()))
+                        .toList();
+                boolean unknown = armed.values().stream().allMatch(Exposed.UNKNOWN::equals);
                 found.add(RULE.ask(Tier.HIGH)
                         .at(one.action())
-                        .saw(FindingPhrases.first(armed) + so(one.facts()))
+                        .saw(FindingPhrases.first(changes) + so(one.facts(), unknown))
                         .approvers(
                                 "Check what it will do, to which resources, and when.",
                                 "If it deletes, list what it would delete today before it is enabled."));
@@ -112,13 +113,13 @@ final class ActsLater implements Check {
                 && RUNS.matcher(one.action().type()).matches();
     }
 
-    private static String so(TypeFacts facts) {
+    private static String so(TypeFacts facts, boolean unknown) {
         if (facts.traits().beyond()) {
             return ", and no plan shows what it creates, changes or deletes.";
         }
         return facts.holds() == Holds.NETWORK || facts.holds() == Holds.ROUTING
-                ? ", which changes where traffic goes."
-                : ", and it then acts on its own.";
+                ? ", which " + (unknown ? "may change" : "changes") + " where traffic goes."
+                : ", and it " + (unknown ? "may then act" : "then acts") + " on its own.";
     }
 
     /** What runs by being made runs again when it is replaced, whatever changed. */

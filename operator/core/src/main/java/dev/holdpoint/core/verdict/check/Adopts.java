@@ -36,9 +36,9 @@ final class Adopts implements Check {
             "adopts",
             Rule.Group.ATTENTION,
             "an existing resource is imported; or a new one overwrites an object of the same name, the members of"
-                    + " a role, a bucket's setting, or a DNS record",
+                    + " a role, a list of permissions, a bucket's setting, or a DNS record",
             "ask, normal, for an import that changes nothing; ask, high, for an import with an update or into a"
-                    + " disposable stack, and for overwritten role members, settings or DNS records; refuse if the same plan replaces"
+                    + " disposable stack, and for overwritten role members, permissions, settings or DNS records; refuse if the same plan replaces"
                     + " the imported resource, weakens a protection or clears an attribute other than tags, if another"
                     + " stack's state has it, or if a disposable stack imports data, keys, secrets or an unknown type; note"
                     + " if an object only may be overwritten, but ask if a disposable stack writes into another stack's"
@@ -166,6 +166,16 @@ final class Adopts implements Check {
 
     /** No plan shows who had it: the provider only knows who is to have it. */
     private static Finding taken(ClassifiedChange one) {
+        if (one.facts().traits().holders().isEmpty()) {
+            return RULE.ask(Tier.HIGH)
+                    .at(one.action())
+                    .saw(
+                            "overwrites the existing permissions of its target: everyone whom it does not list loses theirs.")
+                    .because("The plan does not show who has access today, so people and services can be locked out.")
+                    .approvers(
+                            "List the current permissions and compare, or ask for an import, so that the plan shows them.",
+                            "To add one permission, ask for the resource type that adds a single one.");
+        }
         return RULE.ask(Tier.HIGH)
                 .at(one.action())
                 .saw("sets all members of a role, and removes the role from everyone else.")

@@ -135,10 +135,14 @@ final class Guarded implements Check {
                         : " (" + FindingPhrases.quoted(harm.detail()) + ")")
                 + "; the guard '"
                 + lien.guard().name() + "' ";
+        if (lien.target().orElse(null) instanceof CloudTarget.InGroup) {
+            return "Affects " + lien.address() + ". " + would + "covers it.";
+        }
         if (lien.target().orElse(null) instanceof CloudTarget.Linked linked) {
             return (linked.name().isPresent()
-                            ? "Configures "
-                            : "`" + linked.link() + "` is known only after apply, so it may configure ")
+                            ? (linked.wipes() ? "Affects " : "Configures ")
+                            : "`" + linked.link() + "` is known only after apply, so it may "
+                                    + (linked.wipes() ? "affect " : "configure "))
                     + lien.address() + ". " + would + "covers it.";
         }
         return would
@@ -208,6 +212,9 @@ final class Guarded implements Check {
     }
 
     private static String firstStep(ClassifiedChange one, GuardMatches.Lien lien) {
+        if (lien.target().orElse(null) instanceof CloudTarget.InGroup) {
+            return "Set `deployment_mode` to `Incremental`, or deploy into a resource group of its own.";
+        }
         if (lien.target().filter(it -> it.names().isEmpty()).isPresent()) {
             return "If it is meant for a new resource, refer to that resource directly, or create it in an earlier change.";
         }

@@ -87,8 +87,10 @@ final class NetworkExposure implements Check {
                     (path, value) -> found.add(
                             RULE.ask(Tier.HIGH)
                                     .at(one.action())
-                                    .saw("`" + path + "` " + Exposed.becomes(value)
-                                            + ", so it can be reached from outside.")
+                                    .saw("`" + path + "` "
+                                            + (value.equals(Exposed.UNKNOWN)
+                                                    ? "is known only after apply, so the plan does not show whether it can be reached from outside."
+                                                    : Exposed.becomes(value) + ", so it can be reached from outside."))
                                     .approvers(
                                             "Ask who needs outside access. A private address behind a load balancer or VPN is usually enough.")));
             found.addAll(byName(one, before, after));

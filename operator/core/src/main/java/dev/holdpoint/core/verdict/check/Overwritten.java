@@ -5,6 +5,7 @@ import dev.holdpoint.core.verdict.Rule;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.dataloss.LoweredProtection;
 import dev.holdpoint.core.verdict.dataloss.Overwrite;
+import dev.holdpoint.core.verdict.dataloss.Wipes;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ final class Overwritten implements Check {
             Rule.Group.REMOVED_CONTENT,
             "a backup is restored over an existing resource; or a program that runs during the apply drops or"
                     + " empties tables, schemas or databases, or deletes folders, disks or objects; or an update deletes"
-                    + " columns or volumes",
+                    + " columns, volumes or a database; or a job, a link or a `Complete` deployment wipes another resource of the stack",
             "ask, critical",
             "The apply destroys data, although the plan shows only an update or a create.");
 
@@ -30,7 +31,11 @@ final class Overwritten implements Check {
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         for (ClassifiedChange one : seen.arriving()) {
-            Overwrite.in(seen, one)
+            List<Wipes.Victim> victims = Wipes.inStack(seen, one);
+            victims.forEach(it -> found.add(emptied(
+                    one, "Affects " + it.resource().action().address() + ". The plan would " + it.harm() + ".")));
+            Overwrite.in(seen, one).stream()
+                    .filter(it -> victims.isEmpty() || !it.restores())
                     .forEach(it ->
                             found.add(it.restores() ? restored(one, it.sentence()) : emptied(one, it.sentence())));
             LoweredProtection.in(one).stream()

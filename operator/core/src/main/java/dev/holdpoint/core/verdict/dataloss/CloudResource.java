@@ -66,6 +66,10 @@ public record CloudResource(
                         || names.contains(it.getValue())
                         || !path.contains("/" + it.getValue() + "/"));
         global.forEach(it -> scope.putAll(place(it)));
+        // Two Atlas projects often have clusters of one name, and no id of a cluster tells them apart.
+        if (one.action().type().startsWith("mongodbatlas_") && texts.containsKey("project_id")) {
+            scope.put("project_id", texts.get("project_id"));
+        }
         return new CloudResource(
                 one.action().stateAddress(),
                 one.facts(),

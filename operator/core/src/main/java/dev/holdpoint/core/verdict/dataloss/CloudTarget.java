@@ -73,8 +73,13 @@ public sealed interface CloudTarget {
         }
     }
 
-    /** The resource that a setting of this type names in its attribute {@code link}. */
-    record Linked(String type, String link, Optional<String> name, Map<String, String> scope) implements CloudTarget {
+    /**
+     * The resource that another of this type names in its attribute {@code link}.
+     *
+     * @param wipes whether that one replaces or deletes its data, instead of being one of its settings
+     */
+    record Linked(String type, String link, Optional<String> name, Map<String, String> scope, boolean wipes)
+            implements CloudTarget {
         @Override
         public Match match(CloudResource other) {
             if (other.facts().link().isPresent() || other.type().equals(type)) {
@@ -108,12 +113,45 @@ public sealed interface CloudTarget {
         }
     }
 
+    /** The resources of an Azure resource group that meet this fate in a deployment. */
+    record InGroup(CompleteDeployment deployment, CompleteDeployment.Fate fate) implements CloudTarget {
+        @Override
+        public Match match(CloudResource other) {
+            if (deployment.fateOf(other) != fate) {
+                return Match.NO;
+            }
+            return deployment.subscription().isPresent() && deployment.group().isPresent() ? Match.YES : Match.MAYBE;
+        }
+
+        @Override
+        public Optional<Set<String>> names() {
+            return Optional.empty();
+        }
+    }
+
     static CloudTarget linked(CheckInput seen, ClassifiedChange setting, String link, Value values) {
         return new Linked(
                 setting.action().type(),
                 link,
                 values.bare().at(link).getFirst().plain().map(CloudResource::normalized),
-                ProviderPlaces.scope(seen, setting.action(), values));
+                ProviderPlaces.scope(seen, setting.action(), values),
+                false);
+    }
+
+    /** The attributes beside the link, such as {@code target_project_id}, say where the target is. */
+    static CloudTarget wiped(CheckInput seen, ClassifiedChange one, String link, Value name) {
+        Value after = one.action().after().bare();
+        Map<String, String> scope = ProviderPlaces.scope(seen, one.action(), after);
+        int dot = link.lastIndexOf('.');
+        Value block =
+                dot < 0 ? Value.nothing() : after.at(link.substring(0, dot)).getFirst();
+        if ((block instanceof Value.Many(var items) && !items.isEmpty() ? items.getFirst() : block)
+                instanceof Value.Fields(var beside)) {
+            beside.forEach((key, value) -> scope.compute(
+                    key.replaceFirst("^target_", ""),
+                    (any, own) -> value.isEmpty() ? own : value.plain().orElse(null)));
+        }
+        return new Linked(one.action().type(), link, name.plain().map(CloudResource::normalized), scope, true);
     }
 
     static CloudTarget created(CheckInput seen, ClassifiedChange one) {
@@ -134,14 +172,15 @@ public sealed interface CloudTarget {
             return Match.NO;
         }
         return scope.keySet().containsAll(other.scope().keySet())
-                        && Stream.of(CloudResource.ACCOUNT, "project").anyMatch(other.scope()::containsKey)
+                        && Stream.of(CloudResource.ACCOUNT, "project", "project_id")
+                                .anyMatch(other.scope()::containsKey)
                 ? Match.YES
                 : Match.MAYBE;
     }
 
     /** Whether a setting's attribute can name this type: {@code repository_id} means a {@code github_repository}. */
     static boolean mayName(String setting, String link, String type) {
-        String kind = link.replaceAll("_(arn|id|identifier|name)$", "");
+        String kind = link.substring(link.lastIndexOf('.') + 1).replaceAll("_(arn|id|identifier|name)$", "");
         return (Set.of("of", "scope", "parent", "target", "resource", "source").contains(kind)
                         || type.endsWith(kind.substring(kind.lastIndexOf('_') + 1)))
                 && provider(type).equals(provider(setting));

@@ -29,7 +29,7 @@ final class ExpiryDiff {
         Map<List<String>, Set<Value>> unchanged = before.stream()
                 .collect(Collectors.groupingBy(
                         it -> it.rule().attributes(), Collectors.mapping(ExpiryReader::content, Collectors.toSet())));
-        List<Expiry> added = ExpiryReader.of(one.facts(), seen.chosen(one))
+        List<Expiry> added = ExpiryReader.of(one.facts(), after(seen, one))
                 .filter(it -> !unchanged
                         .getOrDefault(it.rule().attributes(), Set.of())
                         .contains(it.content()))
@@ -47,6 +47,27 @@ final class ExpiryDiff {
                         .limit(most)
                         .noneMatch(it -> it.includes(now)))
                 .toList();
+    }
+
+    /** The {@code awscc} provider shows a rule's unset attributes as known after apply, so only its known values count. */
+    private static Value after(CheckInput seen, ClassifiedChange one) {
+        boolean generated = seen.terms()
+                .catalog()
+                .cloudFormation()
+                .generated(one.action().type())
+                .isPresent();
+        return generated ? known(seen.chosen(one)) : seen.chosen(one);
+    }
+
+    private static Value known(Value value) {
+        if (value instanceof Value.Many(var items)) {
+            return new Value.Many(items.stream().map(ExpiryDiff::known).toList());
+        }
+        if (value instanceof Value.Fields(var fields)) {
+            return Value.Fields.of(fields.entrySet().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, it -> known(it.getValue()))));
+        }
+        return value instanceof Value.Unknown ? Value.nothing() : value;
     }
 
     /** Once a lifecycle configuration is forgotten, no plan shows these filters, or that an edit of the bucket drops them. */

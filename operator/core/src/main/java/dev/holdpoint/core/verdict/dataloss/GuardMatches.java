@@ -91,6 +91,24 @@ public final class GuardMatches {
                                 .flatMap(this::configured));
     }
 
+    /** All guards of the resource, at any of its addresses, and of the resource that it configures. Its own come first. */
+    public Stream<Lien> reaching(ClassifiedChange one) {
+        Stream<Lien> own = covering(one)
+                .map(guard -> new Lien(
+                        guard,
+                        one.action().stateAddress(),
+                        new LiftMatches(seen, one, List.of()),
+                        Optional.empty(),
+                        true));
+        CloudTarget same = new CloudTarget.Same(CloudResource.of(seen.terms().catalog(), one));
+        Stream<Lien> configured = one.facts().link().stream()
+                .filter(link -> !one.action().after().at(link).getFirst().isEmpty())
+                .map(link -> CloudTarget.linked(seen, one, link, one.action().after()))
+                .flatMap(target -> configured(new Harms.Aimed(target, List.of())));
+        return Stream.of(own, duplicates(one, new Harms.Aimed(same, List.of())), configured)
+                .flatMap(liens -> liens.sorted(STRICTEST));
+    }
+
     private Stream<Lien> duplicates(ClassifiedChange one, Harms.Aimed aimed) {
         ExistingResources existing = ExistingResources.of(seen);
         return existing.index()

@@ -37,6 +37,12 @@ public record Harm(LiftScope.Kind kind, String attribute, String detail, String 
         return new Harm(kind, attribute.isEmpty() ? type : type + "." + attribute, detail, words, backup);
     }
 
+    /** The same harm, where a value that is known only after apply decides whether it happens. */
+    Harm possibly() {
+        return new Harm(
+                kind, attribute, detail, "possibly " + words + ", depending on a value known only after apply", backup);
+    }
+
     /** Its entry in a lift's attributes. */
     String entry() {
         return detail.isEmpty() ? attribute : attribute + ": " + detail;

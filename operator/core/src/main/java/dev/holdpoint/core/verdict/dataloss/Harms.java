@@ -101,12 +101,12 @@ public final class Harms {
         return resource.map(it -> new Aimed(new CloudTarget.Same(it), harms));
     }
 
-    /** The harms to the resources that it configures. */
+    /** The harms to the resources that it configures or wipes. */
     List<Aimed> toConfigured() {
         if (action.effect() == Effect.FORGET || one.member().isPresent()) {
             return List.of();
         }
-        List<Aimed> found = new ArrayList<>();
+        List<Aimed> found = new ArrayList<>(Wipes.of(seen, one));
         for (String link : links()) {
             List<LoweredProtection> lowered = LoweredProtection.in(seen, one).stream()
                     .filter(it -> it.keeps() && !isLogRetention(it))
@@ -203,13 +203,14 @@ public final class Harms {
         for (Overwrite it : Overwrite.in(seen, one)) {
             String attribute = it.path().split("\\.", 2)[0];
             if (harms.stream().noneMatch(harm -> harm.attribute().equals(attribute))) {
-                harms.add(deletion(
+                Harm harm = deletion(
                         attribute,
                         "",
                         it.restores()
                                 ? "restore a backup over its data"
                                 : "run a command that deletes some of its data",
-                        Harm.Backup.REQUIRED));
+                        Harm.Backup.REQUIRED);
+                harms.add(it.known() ? harm : harm.possibly());
             }
         }
         return harms;
@@ -217,16 +218,19 @@ public final class Harms {
 
     private Stream<Harm> lowered(LoweredProtection lowered) {
         if (!lowered.ofContents()) {
-            return Stream.of(new Harm(
+            Harm harm = new Harm(
                     LiftScope.Kind.UNPROTECT,
                     lowered.path(),
                     "",
                     "weaken one of its protections",
-                    Harm.Backup.NOT_NEEDED));
+                    Harm.Backup.NOT_NEEDED);
+            return Stream.of(lowered.isUnknown() ? harm.possibly() : harm);
         }
         List<String> gone = lowered.removedNames();
+        String words = lowered.empties() ? "delete its data" : "delete some of its data";
         return (gone.isEmpty() ? Stream.of("") : gone.stream())
-                .map(name -> deletion(lowered.path(), name, "delete some of its data", Harm.Backup.REQUESTED));
+                .map(name -> deletion(lowered.path(), name, words, Harm.Backup.REQUESTED))
+                .map(harm -> lowered.isUnknown() ? harm.possibly() : harm);
     }
 
     private Harm deletion(String path, String detail, String words, Harm.Backup backup) {

@@ -163,7 +163,19 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
 
     /** Whether data goes because the thing was told beforehand to let it go. */
     public boolean isOfScaling() {
-        return ofContents() && one.facts().protections().get(path) instanceof SafeSide.Partly;
+        return ofContents() && one.facts().protections().get(path) instanceof SafeSide.Partly && !empties();
+    }
+
+    /** Whether any change of the attribute makes the provider replace the store with an empty one. */
+    boolean empties() {
+        SafeSide side = one.facts().protections().get(path);
+        return ofContents()
+                && (side instanceof SafeSide.Partly partly ? partly.side() : side) instanceof SafeSide.Exact;
+    }
+
+    /** Whether the new value is known only after apply. */
+    boolean isUnknown() {
+        return !path.isEmpty() && one.action().after().bare().at(path).contains(Value.unknown());
     }
 
     /** Whether it keeps the thing, or what is in it: others only keep it in order, and nothing is lost without them. */
@@ -195,8 +207,14 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
         if (path.isEmpty()) {
             return "this protection is removed (" + one.action().effect().word() + ").";
         }
+        if (empties()) {
+            return "`" + path + "` "
+                    + (isUnknown() ? "is known only after apply. With another value," : lost() + ", so")
+                    + " the provider deletes the database, and its data is lost.";
+        }
         if (ofContents()) {
-            return "`" + path + "` " + lost() + ", which deletes the data in it.";
+            return "`" + path + "` " + lost() + (isUnknown() ? ", which would delete" : ", which deletes")
+                    + " the data in it.";
         }
         if (before.isEmpty()) {
             return "`" + path + "` is set to " + after + ", overwriting any existing setting.";

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  * A restore or a command that replaces or deletes existing data during the apply.
  *
  * @param path the attribute that causes it; empty if the resource is itself a restore
+ * @param known false if the attribute is known only after apply
  */
-public record Overwrite(String path, boolean restores) {
+public record Overwrite(String path, boolean restores, boolean known) {
     /** Types, and kinds of Kubernetes. That a snapshot can be restored faster writes over nothing. */
     private static final Pattern RESTORES =
             Pattern.compile("(?i)(?!.*fast_snapshot_restore$).*restore(_?job|_?request|_?task)?$");
@@ -45,18 +46,25 @@ public record Overwrite(String path, boolean restores) {
                 : Optional.of("")
                         .filter(any -> RESTORES.matcher(Manifests.kind(one.action())
                                         .orElse(one.action().type()))
-                                .matches());
+                                .matches())
+                        .filter(any -> !Wipes.isRuledOut(seen, one));
         Optional<String> command =
                 runsNow(one) ? DestructiveCommands.first(seen.terms().catalog(), before, after) : Optional.empty();
         return Stream.concat(
-                        restore.map(path -> new Overwrite(path, true)).stream(),
-                        command.map(path -> new Overwrite(path, false)).stream())
+                        restore
+                                .map(path -> new Overwrite(
+                                        path, true, !after.at(path).contains(Value.unknown())))
+                                .stream(),
+                        command.map(path -> new Overwrite(path, false, true)).stream())
                 .toList();
     }
 
     public String sentence() {
         if (!restores) {
             return "`" + FindingPhrases.place(path) + "` runs during the apply, and drops or empties a data store.";
+        }
+        if (!known) {
+            return "`" + path + "` is known only after apply. If it is set, a backup overwrites the current data.";
         }
         return path.isEmpty()
                 ? "restores a backup, overwriting the data at its target."

@@ -4,6 +4,7 @@ import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.Unmatched;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.FindingPhrases;
+import dev.holdpoint.core.verdict.attributes.CleanupPolicy;
 import dev.holdpoint.core.verdict.attributes.EffectiveSettings;
 import dev.holdpoint.core.verdict.attributes.EffectiveSettings.Setting;
 import dev.holdpoint.core.verdict.attributes.GroupedValues;
@@ -33,14 +34,16 @@ import java.util.stream.Stream;
  * @param before the old value, for display; empty if it is secret
  * @param after the new value, for display
  * @param backup whether the attribute serves to recover lost data
+ * @param loss the data that is then deleted, as a clause; empty if the name does not tell
  */
-public record WeakenedAttributes(String path, String before, String after, boolean backup) {
+public record WeakenedAttributes(String path, String before, String after, boolean backup, String loss) {
     private static final Pattern BACKUP = Pattern.compile(
             "backup|snapshot|recover|retention|retain|persist|versioning|soft_?delete|(^|[._])keep",
             Pattern.CASE_INSENSITIVE);
 
     /** Switches, numbers and times: what else stands there may be anything. */
-    private static final Pattern SHORT = Pattern.compile("[A-Za-z0-9._-]{1,24}|ELBSecurityPolicy-[A-Za-z0-9-]{1,40}");
+    private static final Pattern SHORT = Pattern.compile(
+            "[A-Za-z0-9._-]{1,24}|(compact|delete), ?(compact|delete)|ELBSecurityPolicy-[A-Za-z0-9-]{1,40}");
 
     private static final Pattern OF_BACKUPS = Pattern.compile("backup|snapshot");
 
@@ -62,6 +65,20 @@ public record WeakenedAttributes(String path, String before, String after, boole
     private static final String UNSEEN = "its earlier value";
     private static final Value ON = new Value.Text("on");
     private static final Value OFF = new Value.Text("off");
+
+    private WeakenedAttributes(String path, String before, String after, boolean backup) {
+        this(path, before, after, backup, "");
+    }
+
+    /** @param shown the old value, for display */
+    private static WeakenedAttributes of(
+            ClassifiedChange one, String path, String shown, List<Value> before, List<Value> after) {
+        String loss = NameHeuristic.of(path) == NameHeuristic.CLEANS
+                ? CleanupPolicy.loss(before, after).orElse("")
+                : "";
+        return new WeakenedAttributes(
+                path, shown, word(after, before), !loss.isEmpty() || isOfBackups(one, path), loss);
+    }
 
     /** All of one action; where a thing is made, only what it sets elsewhere. */
     public static List<WeakenedAttributes> in(CheckInput seen, ClassifiedChange one) {
@@ -90,8 +107,7 @@ public record WeakenedAttributes(String path, String before, String after, boole
                             && telling(one, path).lowers(values, then)
                             && !one.facts().names(path)
                             && !hasOwnKey(path, now)) {
-                        found.add(new WeakenedAttributes(
-                                path, word(values, then), word(then, values), isOfBackups(one, path)));
+                        found.add(of(one, path, word(values, then), values, then));
                     }
                 });
             }
@@ -133,11 +149,8 @@ public record WeakenedAttributes(String path, String before, String after, boole
         NameHeuristic telling = NameHeuristic.of(now.path());
         List<Value> was = before.orElse(List.of());
         return (before.isEmpty() ? telling.mayLower(now.values()) : telling.lowers(was, now.values()))
-                ? Optional.of(new WeakenedAttributes(
-                        now.path(),
-                        before.isEmpty() ? UNSEEN : word(was, now.values()),
-                        word(now.values(), was),
-                        isOfBackups(one, now.path())))
+                ? Optional.of(
+                        of(one, now.path(), before.isEmpty() ? UNSEEN : word(was, now.values()), was, now.values()))
                 : Optional.empty();
     }
 
@@ -229,7 +242,8 @@ public record WeakenedAttributes(String path, String before, String after, boole
         return before.isEmpty()
                 ? "a setting inside `" + FindingPhrases.place(path) + "`, which is marked as sensitive, is lowered"
                 : "`" + FindingPhrases.place(path) + "` changes"
-                        + (before.equals(after) ? "" : " from " + before + " to " + after);
+                        + (before.equals(after) ? "" : " from " + before + " to " + after)
+                        + (loss.isEmpty() ? "" : ", so " + loss);
     }
 
     /** Shared by the checks of one plan: each changed value is matched against a dozen patterns. */

@@ -106,7 +106,8 @@ public final class ReferenceTarget {
                         .findFirst()
                         .filter(name -> isNew(seen, one, name))
                         .isPresent()
-                || isRoleOfNew(seen, one);
+                || isRoleOfNew(seen, one)
+                || one.facts().traits().grants().stream().anyMatch(name -> isNew(seen, one, name));
     }
 
     private static boolean isRoleOfNew(CheckInput seen, ClassifiedChange one) {
@@ -127,7 +128,8 @@ public final class ReferenceTarget {
     public static boolean isKin(ClassifiedChange one, String attribute, String type) {
         String kind = attribute.replaceAll("_(arn|id|name)s?$", "");
         return (type.endsWith(kind.substring(kind.lastIndexOf('_') + 1))
-                        && service(type).equals(service(one.action().type())))
+                        && (service(type).equals(service(one.action().type()))
+                                || one.facts().traits().grants().contains(attribute)))
                 || isRoleOn(one, attribute, type);
     }
 

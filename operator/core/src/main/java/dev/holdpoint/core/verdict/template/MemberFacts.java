@@ -3,43 +3,21 @@ package dev.holdpoint.core.verdict.template;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.ExpiryRule;
 import dev.holdpoint.core.verdict.catalog.Holds;
+import dev.holdpoint.core.verdict.catalog.PropertyProtections;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
 import dev.holdpoint.core.verdict.catalog.Traits;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
+import dev.holdpoint.core.verdict.catalog.UpdateEffects;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** Adapts a catalog entry to a resource in a template. Its content, protections and expiry rules carry over. */
 final class MemberFacts {
-    private static final SafeSide ON = new SafeSide.Ranked(List.of("ACTIVE", "Enabled", "true"));
     private static final SafeSide KEPT = new SafeSide.Ranked(List.of("Snapshot", "RetainExceptOnCreate", "Retain"));
-
-    private static final Map<String, SafeSide> PROTECTIONS = Map.of(
-            TemplateResource.ON_DELETE,
-            KEPT,
-            TemplateResource.ON_REPLACE,
-            KEPT,
-            "DeletionProtection",
-            ON,
-            "DeletionProtectionEnabled",
-            ON,
-            "Replicas.DeletionProtectionEnabled",
-            new SafeSide.Only("true"));
-
-    private static final Map<String, SafeSide> BACKUPS = Map.of(
-            "BackupRetentionPeriod", new SafeSide.Rising(1, false),
-            "MessageRetentionPeriod", new SafeSide.Rising(1, false),
-            "RetentionInDays", new SafeSide.Rising(1, true),
-            "PointInTimeRecoverySpecification.PointInTimeRecoveryEnabled", ON,
-            "Replicas.PointInTimeRecoverySpecification.PointInTimeRecoveryEnabled", new SafeSide.Only("true"),
-            "VersioningConfiguration.Status", ON);
-
-    private static final String REPLICAS = "Replicas.Region";
 
     private static final Set<String> ROOT_DEVICES = Set.of("/dev/xvda", "/dev/sda", "/dev/sda1");
     static final String DISKS = "BlockDeviceMappings";
@@ -55,18 +33,6 @@ final class MemberFacts {
                                 && !Nodes.same(Nodes.part(disk, "Ebs.DeleteOnTermination"), Nodes.FALSE));
     }
 
-    /** Property → protection in the catalog. Most have the same name in another spelling. */
-    private static Map<String, String> watched(TypeFacts entry, TemplateResource resource) {
-        Map<String, String> watched = new TreeMap<>(resource.schema().watched());
-        entry.protections()
-                .forEach((path, side) -> Nodes.fields(resource.properties()).keySet().stream()
-                        // Any new value would count for these, also a reference to a replaced resource.
-                        .filter(name ->
-                                !(side instanceof SafeSide.Same) && name.equalsIgnoreCase(path.replace("_", "")))
-                        .forEach(name -> watched.putIfAbsent(name, path)));
-        return watched;
-    }
-
     static TypeFacts of(Catalog catalog, TemplateResource resource, String stack) {
         TypeFacts entry = catalog.facts(resource.catalogType(), resource.address(stack));
         Optional<Holds> stated = hasDataDisk(resource)
@@ -76,26 +42,18 @@ final class MemberFacts {
         Set<Holds> all = new HashSet<>(entry.all());
         all.add(holds);
         boolean known = entry.known() || stated.isPresent();
-        Map<String, SafeSide> protections = new TreeMap<>();
-        if (holds.stateful() || !known || resource.isCustom()) {
-            protections.putAll(PROTECTIONS);
-            protections.putAll(BACKUPS);
-            protections.put(REPLICAS, new SafeSide.Same());
+        boolean mayStoreData = holds.stateful() || !known || resource.isCustom();
+        PropertyProtections properties = PropertyProtections.of(
+                resource.schema(),
+                entry,
+                mayStoreData,
+                Nodes.fields(resource.properties()).keySet(),
+                type -> catalog.facts(type, ""));
+        Map<String, SafeSide> protections = new TreeMap<>(properties.sides());
+        if (mayStoreData) {
+            protections.put(TemplateResource.ON_DELETE, KEPT);
+            protections.put(TemplateResource.ON_REPLACE, KEPT);
         }
-        Set<String> backups = new HashSet<>(BACKUPS.keySet());
-        Set<String> standards = new HashSet<>();
-        watched(entry, resource).forEach((property, protection) -> {
-            int slash = protection.indexOf('/');
-            TypeFacts source = slash < 0 ? entry : catalog.facts(protection.substring(0, slash), "");
-            String path = protection.substring(slash + 1);
-            protections.putIfAbsent(
-                    property, Objects.requireNonNull(source.protections().get(path), protection));
-            if (source.traits().backups().contains(path)) {
-                backups.add(property);
-            } else if (source.traits().standards().contains(path)) {
-                standards.add(property);
-            }
-        });
         return new TypeFacts(
                 resource.catalogType(),
                 known,
@@ -105,26 +63,15 @@ final class MemberFacts {
                 entry.newVersion(),
                 entry.protects(),
                 resource.schema().names(),
-                new Traits(
-                        Map.of(),
-                        List.of(),
-                        Map.of(),
-                        List.of(),
+                Traits.ofProperties(
                         entry.traits().credential(),
-                        backups,
-                        standards,
-                        Set.of(REPLICAS),
-                        List.of(),
-                        Map.of(),
-                        List.of(),
-                        List.of(),
-                        Set.of(),
-                        false,
-                        false,
+                        properties.backups(),
+                        properties.standards(),
+                        Set.of(PropertyProtections.REPLICAS),
                         entry.traits().expires().stream()
                                 .filter(ExpiryRule::isForTemplates)
                                 .toList(),
-                        Optional.empty()),
+                        UpdateEffects.NONE),
                 entry.restore(),
                 Map.of());
     }
