@@ -1,2 +1,2 @@
-/** The static scan: what the files of a stack say, read without evaluating anything, and what of it is refused. */
+/** The static scan reads the files of a stack without starting an engine. {@code docs/develop/static-scan.md} is its map. */
 package dev.holdpoint.core.scan;
