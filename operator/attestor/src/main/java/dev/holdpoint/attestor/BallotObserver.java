@@ -27,6 +27,7 @@ import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.round.EarlierRounds;
 import dev.holdpoint.reconcile.round.OutdatedRound;
 import dev.holdpoint.reconcile.round.RoundJudge;
+import dev.holdpoint.reconcile.round.RoundReader;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundSources;
@@ -83,6 +84,10 @@ final class BallotObserver {
                     Optional.empty());
         }
         facts.basis = basis(context, plan.get());
+        if (facts.basis.stale().isEmpty()) {
+            // After an upgrade this release derives another review of an open round, which is no cause for an alarm.
+            facts.basis = RoundReader.inputsBasis(context, standing.get(), plan.get());
+        }
         if (facts.basis.stale().isEmpty()) {
             facts.basis = parts.rounds().upstreams(context, plan.get());
         }

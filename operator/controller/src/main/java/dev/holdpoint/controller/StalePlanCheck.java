@@ -50,11 +50,9 @@ record StalePlanCheck(RoundReader rounds) {
         }
         Basis basis = new StateView(context.state()).basis(plan.get(), context.settings());
         if (basis.stale().isEmpty() && branch.standing().isPresent()) {
-            boolean same = RoundReader.inputs(context, branch.standing().get(), plan.get())
-                    .hex()
-                    .equals(plan.get().getSpec().inputs);
-            if (!same) {
-                return Basis.changed("the plan's inputs have changed");
+            Basis inputs = RoundReader.inputsBasis(context, branch.standing().get(), plan.get());
+            if (inputs.stale().isPresent()) {
+                return inputs;
             }
             // The run of an observing stack read its states itself, and nothing here knows whether they have changed.
             return context.settings().observes() ? basis : rounds.upstreams(context, plan.get());

@@ -78,6 +78,13 @@ public final class RoundReader {
         return previews.derive(sources);
     }
 
+    /** Whether a plan's inputs are still those that it was made from. They include the release's preview format. */
+    public static Basis inputsBasis(ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan) {
+        return inputs(context, standing, plan).hex().equals(plan.getSpec().inputs)
+                ? Basis.STANDS
+                : Basis.changed("the plan's inputs have changed");
+    }
+
     /** Digest of what the plan of this round is made from, as this role reads it. */
     public static Sha256 inputs(ChangeContext context, ChangeBranch.Standing standing, InfrastructurePlan plan) {
         String lock = plan.getSpec().lockFile;
