@@ -3,6 +3,8 @@ aws 5: # in 6
   - aws_bedrockagentcore_api_key_credential_provider
   - aws_bedrockagentcore_memory
   - aws_bedrockagentcore_oauth2_credential_provider
+  - aws_docdb_cluster.serverless_v2_scaling_configuration
+  - aws_dynamodb_table.warm_throughput
   - aws_ebs_volume_copy
   - aws_eks_cluster.deletion_protection
   - aws_glue_catalog

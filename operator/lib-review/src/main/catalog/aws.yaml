@@ -494,7 +494,9 @@ aws_msk_topic:
   settings: [configs]
   identity: [cluster_arn, name]
   restore: "nothing; only those who sent the messages can send them again"
-  routine: [partition_count]
+  routine: [
+    configs.cleanup.policy, configs.compression.type, configs.max.message.bytes, configs.min.insync.replicas, configs.retention.bytes,
+    configs.retention.ms, configs.segment.bytes, configs.segment.ms, partition_count]
 aws_kinesisanalyticsv2_application: {holds: data, identity: [name], restore: nothing; an application takes its snapshots along}
 aws_kinesisanalyticsv2_application_snapshot: {holds: data, identity: [application_name, snapshot_name], restore: "nothing; a copy that is deleted is gone"}
 aws_cloudwatch_event_archive: {holds: data, acts: {retention_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "nothing; only those who sent the messages can send them again", expires: [{after: retention_days}, {after: RetentionDays}]}

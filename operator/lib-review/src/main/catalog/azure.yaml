@@ -219,7 +219,7 @@ azurerm_managed_redis:
   exposures: {public_network_access: {unsafe: Enabled}}
   identity: [name]
   restore: an export that was made before
-  routine: [sku_name]
+  routine: [default_database.module.version, sku_name]
 azurerm_databricks_workspace: {holds: data, identity: [name]}
 azurerm_machine_learning_workspace: {holds: data, identity: [name], restore: "soft delete within 14 days, unless it was deleted for good"}
 azurerm_ai_foundry: {holds: data, identity: [name]}

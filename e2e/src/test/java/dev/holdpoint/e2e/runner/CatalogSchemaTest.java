@@ -198,8 +198,8 @@ class CatalogSchemaTest {
         if (type.asText().equals("dynamic") || type.path(0).asText().equals("map")) {
             return true;
         }
-        // The one text that the catalog reads as a document; no schema says what stands in it.
-        if (path.startsWith("schema.") && type.asText().equals("string")) {
+        // The texts that the catalog reads as JSON. No schema describes their contents.
+        if (List.of("schema", "configs").contains(names[0]) && type.asText().equals("string")) {
             return true;
         }
         // Blocks that are written as attributes have the type ["list", ["object", {NAME: TYPE}]].

@@ -6,11 +6,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.api.CatalogAddition;
 import dev.holdpoint.api.HoldsKind;
 import dev.holdpoint.api.PolicySpec;
+import dev.holdpoint.core.plan.Plan;
+import dev.holdpoint.core.plan.PlanReading;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.catalog.Holds;
+import dev.holdpoint.core.verdict.check.Checks;
+import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.review.derive.EffectivePolicies;
+import dev.holdpoint.review.engine.PlanJson;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An update of a guarded resource is routine only if the catalog knows each attribute that it changes. */
 class GuardedUpdateTest {
@@ -36,13 +44,13 @@ class GuardedUpdateTest {
                 .toList();
     }
 
-    private static EffectivePolicy under(GuardedPlan plan, List<Guard> guards) {
+    private static EffectivePolicy under(List<Guard> guards) {
         return new EffectivePolicy(
                 true,
                 guards,
                 new EffectivePolicy.MassDestroy(100, 100),
                 EffectivePolicy.Permits.NONE,
-                plan.terms.catalog());
+                GuardedPlan.CATALOG);
     }
 
     @ParameterizedTest
@@ -54,7 +62,7 @@ class GuardedUpdateTest {
         assertThat(asked(plan))
                 .containsExactly("Holdpoint does not know the effect of updating `layout_generation`."
                         + " The guard 'shop-data' covers this resource.");
-        assertThat(plan.outcome(under(plan, List.of()))).isEqualTo("NORMAL");
+        assertThat(plan.outcome(under(List.of()))).isEqualTo("NORMAL");
     }
 
     @ParameterizedTest
@@ -82,6 +90,7 @@ class GuardedUpdateTest {
             acme_store | basic: [] | basic: [{}] | `basic`
             acme_store | rule: [{a: 1, b: 1}, {a: 2, b: 2}] | rule: [{a: 1, b: 2}, {a: 2, b: 1}] | `rule.b`
             kafka_topic | config: {segment.ms: '1', remote.log.mode: a} | config: {segment.ms: '2', remote.log.mode: b} | `config.remote.log.mode`
+            aws_msk_topic | "configs: '{""segment.ms"": 1, ""remote"": 1}'" | "configs: '{""segment.ms"": 2, ""remote"": 2}'" | `configs.remote`
             helm_release | version: 1.0.0 | version: 1.1.0 | `version`
             """)
     void the_finding_names_exactly_the_unlisted_attributes(String type, String before, String after, String names) {
@@ -132,7 +141,7 @@ class GuardedUpdateTest {
 
         assertThat(asked(plan)).isEmpty();
         assertThat(plan.outcome(plan.terms)).isEqualTo(tier);
-        assertThat(plan.outcome(under(plan, List.of()))).isEqualTo(tier);
+        assertThat(plan.outcome(under(List.of()))).isEqualTo(tier);
     }
 
     @ParameterizedTest
@@ -147,14 +156,46 @@ class GuardedUpdateTest {
         assertThat(asked(plan)).hasSize(findings);
     }
 
+    /** Real plans, with the values that providers compute. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "corpus/07-inplace-instance-class.json",
+                "corpus/11-password-rotation.json",
+                "corpus/14-scale-service.json",
+                "corpus/15-new-image.json",
+                "corpus/25-ssm-secret-change.json",
+                "plans/providers/aws-6/plan.json",
+                "plans/providers/aws-6-kafka/plan.json",
+                "plans/providers/azure-everyday/plan.json",
+                "plans/providers/google-everyday/plan.json",
+                "plans/providers/google-quiet/plan.json"
+            })
+    void everyday_plans_stay_routine_under_a_guard_on_all_stores(String file) throws IOException {
+        Plan plan = ((PlanReading.Sound)
+                        PlanJson.read(Files.readAllBytes(Corpus.folder().resolveSibling(file))))
+                .plan();
+        Guard guard = new Guard("all", List.of(), List.of(), Set.of(Holds.DATA, Holds.KEYS, Holds.SECRETS));
+
+        assertThat(Checks.judge(CheckInput.of(plan, under(List.of(guard)))).findings())
+                .filteredOn(it -> it.rule().equals("guarded-update"))
+                .isEmpty();
+    }
+
+    @Test
+    void a_weaker_deletion_policy_is_still_refused() {
+        update("google_pubsub_topic", "id: a, deletion_policy: PREVENT", "id: a, deletion_policy: DELETE")
+                .assertNeedsLift(true);
+    }
+
     @Test
     void a_guard_on_data_covers_unknown_types_and_no_others() {
         List<Guard> onData = List.of(new Guard("data", List.of(), List.of(), Set.of(Holds.DATA)));
         GuardedPlan unknown = update("acme_store", "size: 1", "size: 2");
         GuardedPlan compute = update("snowflake_warehouse", "warehouse_size: SMALL", "warehouse_size: LARGE");
 
-        assertThat(unknown.outcome(under(unknown, onData))).isEqualTo("HIGH");
-        assertThat(compute.outcome(under(compute, onData))).isEqualTo("NORMAL");
+        assertThat(unknown.outcome(under(onData))).isEqualTo("HIGH");
+        assertThat(compute.outcome(under(onData))).isEqualTo("NORMAL");
     }
 
     @Test

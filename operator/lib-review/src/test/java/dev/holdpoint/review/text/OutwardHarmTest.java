@@ -30,6 +30,8 @@ class OutwardHarmTest {
             - {mode: managed, type: aws_cloudformation_stack, name: a, instances: [{attributes: {id: 'arn:aws:cloudformation:eu-west-1:111:stack/live/1', parameters: {Stage: live}, template_body: '{Parameters: {Stage: {Type: String}}, Resources: {
                 Mail: {Type: AWS::SQS::Queue, Properties: {QueueName: !Sub "${Stage}-mail"}}, Unnamed: {Type: AWS::SQS::Queue},
                 Photos: {Type: AWS::S3::Bucket, Properties: {BucketName: photos}}}}'}}]}
+            - {mode: managed, type: azurerm_storage_account, name: a, instances: [{attributes: {id: /subscriptions/s/resourceGroups/live/providers/Microsoft.Storage/storageAccounts/a}}]}
+            - {mode: managed, type: mongodbatlas_advanced_cluster, name: a, instances: [{attributes: {name: orders, project_id: live}}]}
             - {mode: managed, type: google_sql_database, name: a, instances: [{attributes: {id: projects/p/instances/live/databases/shop, name: shop, project: p, instance: live}}]}
             """).toString().getBytes(StandardCharsets.UTF_8))
                     .orElseThrow());
@@ -57,6 +59,10 @@ class OutwardHarmTest {
             delete | aws_cloudformation_stack | id: 'arn:aws:cloudformation:eu-west-1:111:stack/b/2', template_body: 'Resources: {Unnamed: {Type: AWS::SQS::Queue}}' | 111 | NO
             create | aws_cognito_user_pool | name: customers, region: eu-west-1 | 111 | NO
             create | google_sql_database | name: shop, project: p, instance: staging | 111 | NO
+            create | azurerm_resource_group_template_deployment | deployment_mode: Complete, resource_group_name: live, template_content: '{"resources": []}' | 111 | MAYBE
+            create | azurerm_resource_group_template_deployment | deployment_mode: Complete, resource_group_name: test, template_content: '{"resources": []}' | 111 | NO
+            create | mongodbatlas_cloud_backup_snapshot_restore_job | delivery_type_config: [{target_cluster_name: orders, target_project_id: live}] | 111 | YES
+            create | mongodbatlas_cloud_backup_snapshot_restore_job | project_id: live, delivery_type_config: [{target_cluster_name: orders, target_project_id: test}] | 111 | NO
             create | aws_s3_object | bucket: files, key: files | 111 | NO
             create | aws_s3_bucket_versioning | bucket: files, versioning_configuration: [{status: Suspended}] | 222 | YES
             create | aws_s3_bucket_lifecycle_configuration | bucket: files, rule: [{status: Enabled, expiration: [{days: 1}]}] | 222 | YES

@@ -3,8 +3,10 @@ package dev.holdpoint.core.verdict.attributes;
 import dev.holdpoint.core.plan.Canonical;
 import dev.holdpoint.core.plan.Unmatched;
 import dev.holdpoint.core.plan.Value;
+import dev.holdpoint.core.verdict.catalog.Catalog;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -12,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the attributes that an update changes and that a list does not cover. Paths have no indices. */
+/** Finds the attributes that an update changes and that a list does not cover. Paths have no indices, and lead into JSON texts. */
 public final class UnlistedUpdates {
     /** Only the resource's own: deeper in a block, tags and labels often select what a rule deletes. */
     private static final Pattern LABELS = Pattern.compile("((manifest\\.)?metadata\\.|settings\\.)?"
@@ -20,26 +22,28 @@ public final class UnlistedUpdates {
 
     private static final Pattern DESCRIPTIONS = Pattern.compile("(.*\\.)?(description|comment)");
 
-    /** How long the provider waits for the cloud. */
-    private static final String TIMEOUTS = "timeouts";
+    /** Settings of the provider, which no update sends to the cloud. A weaker deletion policy is a lowered protection. */
+    private static final Set<String> OF_THE_PROVIDER = Set.of("timeouts", "deletion_policy");
 
+    private final Catalog catalog;
     private final Predicate<String> listed;
     private final SortedSet<String> found = new TreeSet<>();
 
-    private UnlistedUpdates(Predicate<String> listed) {
+    private UnlistedUpdates(Catalog catalog, Predicate<String> listed) {
+        this.catalog = catalog;
         this.listed = listed;
     }
 
     /** @param listed whether a path is covered, with everything below it */
-    public static SortedSet<String> between(Value before, Value after, Predicate<String> listed) {
-        UnlistedUpdates updates = new UnlistedUpdates(listed);
+    public static SortedSet<String> between(Catalog catalog, Value before, Value after, Predicate<String> listed) {
+        UnlistedUpdates updates = new UnlistedUpdates(catalog, listed);
         updates.compare("", Canonical.of(before), Canonical.of(after));
         return updates.found;
     }
 
     private boolean isCovered(String path) {
         return listed.test(path)
-                || path.equals(TIMEOUTS)
+                || OF_THE_PROVIDER.contains(path)
                 || LABELS.matcher(path).matches()
                 || DESCRIPTIONS.matcher(path).matches();
     }
@@ -52,9 +56,15 @@ public final class UnlistedUpdates {
             compareFields(path, fields(before), fields(after));
         } else if (both(Value.Many.class, before, after)) {
             compareItems(path, items(before), items(after));
+        } else if (json(before).isPresent() && json(after).isPresent()) {
+            compare(path, json(before).orElseThrow(), json(after).orElseThrow());
         } else {
             found.add(path);
         }
+    }
+
+    private Optional<Value> json(Value value) {
+        return value.plain().flatMap(catalog::document).map(Canonical::of);
     }
 
     private void compareFields(String path, Map<String, Value> before, Map<String, Value> after) {

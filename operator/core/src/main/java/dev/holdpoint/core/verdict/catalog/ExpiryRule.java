@@ -63,6 +63,6 @@ public record ExpiryRule(
 
     /** Whether the paths are CloudFormation's, which start with a capital. */
     public boolean isForTemplates() {
-        return Character.isUpperCase(attributes().getFirst().charAt(0));
+        return attributes().stream().anyMatch(path -> !path.isEmpty() && Character.isUpperCase(path.charAt(0)));
     }
 }

@@ -73,6 +73,7 @@ final class GuardedUpdate implements Check {
                 .filter(path -> !path.isEmpty())
                 .collect(Collectors.toSet());
         return UnlistedUpdates.between(
+                seen.terms().catalog(),
                 one.action().before(),
                 seen.chosen(one),
                 path -> one.facts().traits().effects().understands(path)
