@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.flow.Actor;
-import dev.holdpoint.core.ledger.History;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Each decision arrives after the attestor's last poll, just before the waiting pod gets its node. Only the release's own read can see it. */
@@ -46,12 +43,12 @@ class ApplyQueueTest extends OnBusyStacks {
 
         hosted.dismiss("carl", status(dismissed).pullRequest.number);
         sign("ben", rejected, "reject");
-        intervene(InterventionRequest.Action.PAUSE);
+        intervene(InterventionRequest.Action.PAUSE, "network");
         stacks.schedule(stacks.runs.waiting());
         assertThat(ledger().intent("network", 2)).isEmpty();
         assertThat(status(paused).message).contains("approved, and paused");
 
-        intervene(InterventionRequest.Action.RESUME);
+        intervene(InterventionRequest.Action.RESUME, "network");
         stacks.playing = run -> !run.stack().equals("network");
         stacks.workUntil(
                 "the end of both",
@@ -63,14 +60,5 @@ class ApplyQueueTest extends OnBusyStacks {
         assertThat(stacks.state("app")).doesNotContain('"' + dismissed.value + '"');
         assertThat(stacks.state("dns")).doesNotContain('"' + rejected.value + '"');
         assertThat(stacks.state("network")).contains('"' + paused.value + '"');
-    }
-
-    private History ledger() {
-        return shop.world.ports().ledgers().apply(shop.world.repository()).read(Optional.empty());
-    }
-
-    private void intervene(InterventionRequest.Action action) throws IOException {
-        InterventionRequest request = new InterventionRequest(action, "network", ledger().head(), "");
-        pushTag("ben", request.ref("ben").substring("refs/tags/".length()), request.message());
     }
 }

@@ -7,7 +7,7 @@ import dev.holdpoint.ports.run.RunKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The line of a stack, and rejections across rounds and revisions, with the real engine on the fake GitHub. */
+/** The line of a stack, with the real engine on the fake GitHub. */
 class ConcurrentChangesTest extends OnBusyStacks {
     private static final HostedRepository.ReviewAction APPROVE = HostedRepository.ReviewAction.APPROVE;
 
@@ -47,33 +47,5 @@ class ConcurrentChangesTest extends OnBusyStacks {
         assertThat(parts(wide)).extracting(it -> it.getStatus().round).containsExactly(2, 1);
         assertThat(List.of(small, late)).extracting(it -> status(it).round).containsOnly(2);
         assertThat(stacks.state("app")).contains(first.value, wide.value, late.value);
-    }
-
-    @Test
-    void a_signed_rejection_follows_the_same_effects_and_a_click_does_not_end_it() throws Exception {
-        DayProposal rejected = propose(AGENTS.getFirst(), 0, file("app"));
-        awaitCounted(rejected);
-        // The attestor sees the tag only after the revision has ended this change.
-        DayProposal same = revise(rejected, true);
-        sign("ben", rejected, "reject");
-        stacks.work();
-        assertThat(status(rejected).phase).isEqualTo(Phase.Superseded);
-        assertThat(status(rejected).rejections).isNull();
-        awaitCounted(same);
-        click("carl", same, APPROVE);
-        click("ben", same, APPROVE);
-        stacks.workUntil("the answer", () -> comments(same).getLast().contains("The review by `ben` does not count"));
-        assertThat(status(same).phase).isEqualTo(Phase.Rejected);
-
-        DayProposal other = revise(same, false);
-        awaitCounted(other);
-        assertThat(comments(other))
-                .anyMatch(it -> it.contains(
-                        "`ben` rejected the earlier revision `" + rejected.name + "`, which had other effects"));
-        click("carl", other, HostedRepository.ReviewAction.REQUEST_CHANGES);
-        stacks.workUntil("the rejection", () -> status(other).phase == Phase.Rejected);
-        click("carl", other, APPROVE);
-        awaitMerged(other);
-        assertThat(verifyLedger()).contains("SOUND");
     }
 }

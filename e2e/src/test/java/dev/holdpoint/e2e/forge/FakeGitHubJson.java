@@ -82,6 +82,17 @@ record FakeGitHubJson(FakeGitHubState state) {
                 .set("user", user(review.author));
     }
 
+    static ObjectNode dismissal(Review review) {
+        return object().put("id", review.id)
+                .put("event", "review_dismissed")
+                .put("created_at", review.submitted.toString())
+                .set(
+                        "dismissed_review",
+                        object().put("state", review.dismissed)
+                                .put("review_id", review.id)
+                                .put("dismissal_message", "Not so."));
+    }
+
     static ObjectNode lineComment(Review review, FakeGitHubState.LineComment comment) {
         return object().put("id", comment.id())
                 .put("pull_request_review_id", review.id)

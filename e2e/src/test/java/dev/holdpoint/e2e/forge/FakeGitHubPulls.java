@@ -47,6 +47,15 @@ record FakeGitHubPulls(FakeGitHubState state, FakeGitHubJson json) {
                 new Route(
                         "GET", COMMENT, READ, onComment((call, comment) -> Response.json(200, json.comment(comment)))),
                 new Route("PATCH", COMMENT, WRITE, onComment(this::edit)),
+                new Route(
+                        "GET",
+                        ISSUE + "/events",
+                        READ,
+                        onPull((call, pull) -> call.page(
+                                pull.reviews.stream()
+                                        .filter(review -> review.dismissed != null)
+                                        .toList(),
+                                FakeGitHubJson::dismissal))),
                 new Route("GET", ISSUE + "/comments", READ, onPull(this::comments)),
                 new Route("POST", ISSUE + "/comments", WRITE, onPull(this::comment)),
                 new Route("POST", REPO + "/labels", WRITE, this::createLabel),

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -106,6 +107,14 @@ final class FakeGitHubState {
         Instant submitted;
         String text = "";
         final List<LineComment> lines = new ArrayList<>();
+
+        /** The state before a dismissal, as its event names it. */
+        String dismissed;
+
+        void dismiss() {
+            dismissed = state.toLowerCase(Locale.ROOT);
+            state = "DISMISSED";
+        }
     }
 
     static final class Comment {
@@ -297,7 +306,7 @@ final class FakeGitHubState {
         if (!sameFiles && new FakeGitHubRules(this).has(pull.base, "pull_request", "dismiss_stale_reviews_on_push")) {
             pull.reviews.stream()
                     .filter(review -> review.state.equals("APPROVED"))
-                    .forEach(review -> review.state = "DISMISSED");
+                    .forEach(Review::dismiss);
         }
         if (forced || sameFiles || keepsDiff(pull, commit)) {
             pull.reviews.stream().filter(review -> review.commit != null).forEach(review -> review.commit = commit);

@@ -249,7 +249,7 @@ final class GitHubRepository implements HostedRepository {
                 .filter(it -> it.author.equals(author) && it.state.equals(decision))
                 .findFirst()
                 .orElseThrow();
-        review.state = "DISMISSED";
+        review.dismiss();
         pull.updated = state.now();
     }
 

@@ -12,7 +12,9 @@ import dev.holdpoint.api.KeptTier;
 import dev.holdpoint.api.MemberStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.DataConfirmation;
+import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.change.RefNames;
+import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
@@ -25,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -62,7 +65,7 @@ abstract class OnBusyStacks extends OnSeveralStacks {
         awaitMerged(first);
     }
 
-    private static void adjust(HasMetadata settings) {
+    static void adjust(HasMetadata settings) {
         if (settings instanceof ChangePolicy policy) {
             policy.getSpec().edition = 2;
             policy.getSpec().keepApprovals = List.of(KeptTier.Low, KeptTier.Normal);
@@ -208,6 +211,16 @@ abstract class OnBusyStacks extends OnSeveralStacks {
             String statement = git("show", branch + ":" + ChangeIds.of(change).folder() + "APPROVE.txt") + "\n";
             pushTag(person, tag, DataConfirmation.fill(statement, decision, List.of()));
         }
+    }
+
+    History ledger() {
+        return shop.world.ports().ledgers().apply(shop.world.repository()).read(Optional.empty());
+    }
+
+    /** Ben pauses or resumes a stack. */
+    void intervene(InterventionRequest.Action action, String stack) throws IOException {
+        InterventionRequest request = new InterventionRequest(action, stack, ledger().head(), "");
+        pushTag("ben", request.ref("ben").substring("refs/tags/".length()), request.message());
     }
 
     /** Tags the commit that was fetched last. */

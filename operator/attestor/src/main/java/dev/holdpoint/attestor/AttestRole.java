@@ -99,7 +99,7 @@ final class AttestRole implements Role {
         String message = hold.because()
                 + shortfall(seen)
                 + VoteReport.notKept(seen)
-                + VoteReport.earlierRejections(seen)
+                + RejectionReport.ofOtherRounds(seen)
                 + evaluation(seen);
         Actor next = hold.next();
         AtomicBoolean moved = new AtomicBoolean();

@@ -87,7 +87,7 @@ public final class AttestorWiring {
                 branches,
                 rounds,
                 reports,
-                new RoundJudge(parts.signatures(), new EarlierRevisions(changes)::includes),
+                new RoundJudge(parts.signatures(), new EarlierRevisions(changes)::of),
                 stops);
         AttestObserver observer = new AttestObserver(ports, shared, reviews, changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
@@ -95,6 +95,7 @@ public final class AttestorWiring {
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, versions);
 
         List<ApplyHold> holds = new ArrayList<>();
+        holds.add(new RejectionHold(changes, shared.judge(), reviews, ports.clock()));
         holds.add(new PauseHold(ports.clock()));
         holds.add(new OtherStacksHold(ports, new OrderPreviews(ports, shared)));
         holds.add(new ProviderHold(parts.forges(), ports.clock()));
@@ -112,7 +113,13 @@ public final class AttestorWiring {
                         parts,
                         changes,
                         observer,
-                        new LedgerSteps(ports, parts.lister(), holds, observer::observe, stops),
+                        new LedgerSteps(
+                                ports,
+                                parts.lister(),
+                                holds,
+                                observer::observe,
+                                stops,
+                                new EndingDecisions(shared.judge(), reviews)),
                         ledgers,
                         new NewRead(ports, reviews, pauses)::of,
                         rounds.memoryBudget(),

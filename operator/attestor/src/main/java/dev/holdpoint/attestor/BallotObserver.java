@@ -3,7 +3,6 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Ballot;
-import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.BallotView;
@@ -13,7 +12,6 @@ import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SourceStatus;
-import dev.holdpoint.core.ledger.DecisionLog;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Rejection;
 import dev.holdpoint.ports.Stalled;
@@ -35,9 +33,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Derives a round's review again and counts its approvals, for {@link AttestObserver}. */
 final class BallotObserver {
@@ -120,8 +116,8 @@ final class BallotObserver {
             facts.ballot = count.votes()
                     .cover()
                     .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
-                    .orElseGet(() -> view(count.votes().ballot(), required));
-            facts.others = others(context, parts.judge().decisions(context, List.of()), count.poll(), required, true);
+                    .orElseGet(() -> view(count, required));
+            facts.others = others(context, count, true);
             facts.groupHold =
                     new LazyFact<>(() -> ChangeGroup.flowOf(context, changes).beforeOrder(context.stack()));
             if (facts.unrecorded == 0
@@ -142,18 +138,16 @@ final class BallotObserver {
 
     private AttestorObservation outdated(ChangeContext context, AttestFacts facts, InfrastructurePlan plan) {
         Optional<RoundJudge.Counted> votes = OutdatedRound.of(context, earlier).map(round -> {
-            DecisionLog decisions = parts.judge().decisions(context, List.of());
             ReviewReader.Reading reading =
                     reviews.remembered(context, plan).orElseGet(() -> reviews.now(context, plan));
             RoundJudge.Counted count = round.count(
                     reading.reviews(),
-                    decisions.hasRejection(),
+                    parts.judge().chain(context),
                     context.history().timeOfNext(ports.clock().instant()));
             facts.unrecorded = count.unrecorded(context.history().recorded(context.uid(), facts.round))
                     .size();
-            facts.others =
-                    others(context, decisions, round.poll(), round.quorum().required(), round.isApprovable());
-            facts.ballot = expected(round, count, facts.others.rejections());
+            facts.others = others(context, count, round.isApprovable());
+            facts.ballot = expected(round, count);
             return count;
         });
         return new AttestorObservation(
@@ -167,17 +161,12 @@ final class BallotObserver {
     }
 
     /** The ballot that the next round will have if its effects are the same. It only decides the change's place in the line. */
-    private static BallotView expected(OutdatedRound round, RoundJudge.Counted count, List<Rejection> rejections) {
+    private static BallotView expected(OutdatedRound round, RoundJudge.Counted count) {
         ChangeStatus status = round.context().change().getStatus();
         int required = round.quorum().required();
-        String rejecters = rejections.stream()
-                .filter(Rejection::blocks)
-                .map(Rejection::person)
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(", "));
-        if (!rejecters.isEmpty()) {
-            return new BallotView.Denied(rejecters, "");
+        List<Rejection> rejections = count.rejections().named();
+        if (!count.rejections().blockers().isEmpty()) {
+            return BallotView.Denied.of(count.rejections().blockers(), rejections);
         }
         boolean automatic = Objects.equals(status.plan.required, 0) && rejections.isEmpty();
         boolean approved = status.line != null || count.votes().ballot() instanceof Ballot.Granted;
@@ -186,11 +175,10 @@ final class BallotObserver {
                 : new BallotView.Pending(0, required);
     }
 
-    private RoundView others(
-            ChangeContext context, DecisionLog decisions, VoteContext poll, int required, boolean approvable) {
+    private RoundView others(ChangeContext context, RoundJudge.Counted count, boolean approvable) {
         return new RoundView(
-                decisions.rejections(poll, required),
-                decisions.hasRejection(),
+                count.rejections().named(),
+                count.rejections().any(),
                 approvable,
                 new LazyFact<>(() -> new LinePlaces(changes, ports.clock()).ahead(context)));
     }
@@ -251,14 +239,12 @@ final class BallotObserver {
                 : Basis.changed("the ledger does not contain the head that the plan was made at");
     }
 
-    private static BallotView view(Ballot ballot, int required) {
-        return switch (ballot) {
+    private static BallotView view(RoundJudge.Counted count, int required) {
+        return switch (count.votes().ballot()) {
             case Ballot.Pending pending ->
                 new BallotView.Pending(pending.approvers().size(), required);
             case Ballot.Denied denied ->
-                new BallotView.Denied(
-                        String.join(", ", new TreeSet<>(denied.by())),
-                        String.join(", ", new TreeSet<>(denied.overruledBy())));
+                BallotView.Denied.of(denied.by(), count.rejections().named());
             case Ballot.Granted granted ->
                 new BallotView.Granted(granted.votes().size());
         };

@@ -9,6 +9,7 @@ import dev.holdpoint.core.flow.AttestFlow;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.WaitReason;
+import dev.holdpoint.core.ledger.Chain;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
@@ -22,8 +23,8 @@ import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
-import dev.holdpoint.reconcile.round.LateRejections;
 import dev.holdpoint.reconcile.round.RoundJudge;
+import dev.holdpoint.reconcile.round.RoundScopes;
 import dev.holdpoint.review.derive.Calendars;
 import dev.holdpoint.settings.StackDocuments;
 import java.time.Instant;
@@ -39,6 +40,7 @@ final class LedgerSteps {
     private final Ports ports;
     private final StopRequests stops;
     private final Function<ChangeContext, AttestorObservation> observer;
+    private final EndingDecisions ending;
     private final SeenByOthers others;
     private final List<ApplyHold> holds;
 
@@ -48,7 +50,9 @@ final class LedgerSteps {
             Lister lister,
             List<ApplyHold> holds,
             Function<ChangeContext, AttestorObservation> observer,
-            StopRequests stops) {
+            StopRequests stops,
+            EndingDecisions ending) {
+        this.ending = ending;
         this.ports = ports;
         this.observer = observer;
         this.stops = stops;
@@ -91,7 +95,7 @@ final class LedgerSteps {
                 .orElseThrow()
                 .unrecorded(context.history()
                         .recorded(context.uid(), seen.snapshot().round()));
-        append(batch, context, now(), votes);
+        append(batch, context, now(), RoundScopes.toRecord(context, votes));
         if (seen.snapshot().stage() == FlowPhase.AWAITING_APPROVAL
                 && votes.stream().allMatch(LedgerSteps::approves)) {
             AttestorObservation next = observer.apply(batch.after(context));
@@ -189,19 +193,14 @@ final class LedgerSteps {
         return cover.isPresent() && !written.isBefore(cover.get().until()) ? Optional.empty() : Optional.of(approved);
     }
 
-    /** The end deletes the change's tags, so a rejection that arrived with a revision is recorded first. */
     private Outcome recordEnd(AttestorObservation seen, LedgerBatch batch) {
         ChangeContext context = seen.context().orElseThrow();
         ports.runs().discard(context.uid());
         Instant now = now();
-        List<Fact> facts = new ArrayList<>();
-        if (seen.snapshot().stage() != FlowPhase.APPLIED && seen.change().getStatus().plan != null) {
-            facts.addAll(new LateRejections(
-                            context,
-                            round -> Optional.empty(),
-                            context.history().timeOfNext(now))
-                    .before(seen.snapshot().round() + 1));
-        }
+        List<Fact> facts = new ArrayList<>(ending.decisions(
+                context, seen.snapshot().stage(), context.history().timeOfNext(now)));
+        facts.addAll(
+                ending.lifts(facts.isEmpty() ? context : context.with(Chain.expecting(context.history(), now, facts))));
         facts.add(EndEntries.fact(context, seen.snapshot()));
         return append(batch, context, now, facts);
     }

@@ -2,16 +2,21 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.round.RoundReviews;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Decides which reviews of a pull request are for a change's current plan. */
 record ReviewBinding(ChangeContext context, Changes changes, Forge forge, Forge.PullRequest pull) {
@@ -19,18 +24,37 @@ record ReviewBinding(ChangeContext context, Changes changes, Forge forge, Forge.
     RoundReviews bind(List<ForgeReview> submitted, InfrastructurePlan plan) {
         PlanHeads heads = new PlanHeads(context, changes);
         String preview = context.change().getStatus().plan.head;
+        List<ForgeReview> rejections = RoundReviews.rejections(context, submitted, plan.getSpec().round, preview);
         return RoundReviews.live(
-                ForgeReview.latest(submitted).stream()
-                        .map(review -> isForPlan(review, heads) ? review.with(preview, review.dismissed()) : review)
-                        .toList(),
-                plan);
+                        ForgeReview.latest(submitted).stream()
+                                .map(review -> rejections.stream()
+                                        .filter(review::isSameAs)
+                                        .findFirst()
+                                        .orElseGet(() -> approvesPlan(review, heads)
+                                                ? review.with(preview, review.dismissed())
+                                                : review))
+                                .toList(),
+                        plan)
+                .with(
+                        submitted.stream().anyMatch(review -> review.decision() == Decision.REJECT)
+                                ? unrejected()
+                                : Map.of());
     }
 
-    private boolean isForPlan(ForgeReview review, PlanHeads heads) {
-        if (review.decision() != Decision.APPROVE) {
-            return heads.hasEdits(review.commit()) && !rejectedAnotherRound(review);
+    private Map<ForgeAccount, Instant> unrejected() {
+        Map<ForgeAccount, Instant> last = new HashMap<>();
+        for (Forge.UserComment comment : forge.comments(pull.number())) {
+            if (CommentCommand.of(comment).map(CommentCommand::request).orElse(null)
+                    instanceof CommentCommand.Unreject(var written)) {
+                last.put(new ForgeAccount(forge.address(), comment.author()), written);
+            }
         }
-        return context.settings().roster().holderOf(review.account()).isPresent()
+        return last;
+    }
+
+    private boolean approvesPlan(ForgeReview review, PlanHeads heads) {
+        return review.decision() == Decision.APPROVE
+                && context.settings().roster().holderOf(review.account()).isPresent()
                 && (heads.showedPlan(review.commit(), review.submitted()) || (wasMoved(review) && keepsEdits(heads)));
     }
 
@@ -51,18 +75,5 @@ record ReviewBinding(ChangeContext context, Changes changes, Forge forge, Forge.
                     "the head of pull request " + pull.number() + " cannot be fetched yet; Holdpoint retries");
         }
         return heads.hasEdits(pull.headCommit());
-    }
-
-    /** A head can serve several rounds. Its rejection ends one of them, or no overruling could start another. */
-    private boolean rejectedAnotherRound(ForgeReview review) {
-        return context.history().proven().stream()
-                .anyMatch(entry -> entry.fact() instanceof ReviewWitnessed seen
-                        && seen.review().account().equals(review.account())
-                        && seen.review().pullRequest() == review.pullRequest()
-                        && seen.review().id() == review.id()
-                        && seen.poll().stack().equals(context.stack())
-                        && !(seen.poll().template().subject().uid().equals(context.uid())
-                                && seen.poll().template().round()
-                                        == context.change().getStatus().round));
     }
 }

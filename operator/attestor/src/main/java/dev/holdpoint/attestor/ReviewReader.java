@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
@@ -22,6 +23,7 @@ import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.reconcile.watch.ObservedForge;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -191,9 +193,26 @@ final class ReviewReader {
             throw new Stalled("pull request " + number + " does not merge " + head + " into " + base
                     + ", so its reviews are not counted; change its target branch back, or withdraw the change");
         }
+        List<ForgeReview> submitted = new ArrayList<>(reviews.get());
+        if (source != null) {
+            // The plan is shown on another pull request, but a "no" counts on the author's too.
+            ForgeReview.latest(forge.reviews(source.number)).stream()
+                    .filter(it -> it.decision() == Decision.REJECT)
+                    .forEach(submitted::add);
+        }
         return new Reading(
-                new ReviewBinding(context, changes, forge, pull).bind(reviews.get(), plan),
+                new ReviewBinding(context, changes, forge, pull).bind(submitted, plan),
                 pull.state() == PullRequestState.Open ? Optional.empty() : Optional.of(ended(number)));
+    }
+
+    /** The reviews of a change's pull request, not bound to any round; none unless they count. */
+    List<ForgeReview> unbound(ChangeContext context) {
+        return Optional.ofNullable(context.change().getStatus().pullRequest)
+                .map(pull -> pull.number)
+                .filter(any ->
+                        context.settings().countsReviews() && context.settings().hasForge())
+                .map(number -> observed(context.settings().repository()).reviews(number))
+                .orElse(List.of());
     }
 
     private static Unavailable ended(long number) {

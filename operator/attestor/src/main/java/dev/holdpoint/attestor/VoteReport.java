@@ -13,23 +13,20 @@ import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.Rejection;
+import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.VoteCount;
-import dev.holdpoint.review.text.RejectionText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the votes of a round into a change's status: also those that do not count, each with its reason. */
 final class VoteReport {
     private static final int MAX_VOTES = 50;
-    private static final int MAX_REJECTIONS = 32;
+
     private static final int MAX_TEXT = 500;
 
     private VoteReport() {}
@@ -68,10 +65,7 @@ final class VoteReport {
             status.countedRound = seen.snapshot().unrecorded() == 0 ? status.round : status.countedRound;
         }
         status.votes = votes.isEmpty() ? null : votes.subList(0, Math.min(votes.size(), MAX_VOTES));
-        List<RejectionStatus> rejections = seen.snapshot().others().rejections().stream()
-                .limit(MAX_REJECTIONS)
-                .map(it -> rejection(it, seen))
-                .toList();
+        List<RejectionStatus> rejections = RejectionReport.of(seen);
         status.rejections = rejections.isEmpty() ? null : rejections;
     }
 
@@ -114,38 +108,13 @@ final class VoteReport {
         return context.history().recorded(context.uid(), seen.snapshot().round());
     }
 
-    /** Such a review is listed among the rejections, and must not look as if it did not count. */
+    /** Such a review is in the ledger for another round, and must not look as if it did not count. */
     private static boolean isEarlierRejection(ReviewVerifier.Result result, AttestorObservation seen) {
         return result instanceof ReviewVerifier.Result.Ignored ignored
                 && ignored.review().decision() == Decision.REJECT
-                && seen.snapshot().others().rejections().stream()
-                        .anyMatch(it -> ignored.person().equals(Optional.of(it.person())));
-    }
-
-    private static RejectionStatus rejection(Rejection rejection, AttestorObservation seen) {
-        ApprovalStatement rejected = rejection.poll().template();
-        RejectionStatus status = new RejectionStatus();
-        status.person = rejection.person();
-        status.change =
-                rejected.subject().uid().equals(seen.change().getMetadata().getUid())
-                        ? null
-                        : rejected.subject().name();
-        status.round = rejected.round();
-        status.signed = rejection.signed();
-        status.blocks = rejection.blocks();
-        return status;
-    }
-
-    /** Names the rejections of other rounds, as the end of the change's message. */
-    static String earlierRejections(AttestorObservation seen) {
-        return BallotObserver.isGiven(seen.snapshot().ballot())
-                ? ""
-                : seen.snapshot().others().rejections().stream()
-                        .map(it -> rejection(it, seen))
-                        .filter(it ->
-                                it.change != null || it.round != seen.snapshot().round())
-                        .map(it -> "; " + RejectionText.earlier(it, text -> text))
-                        .collect(Collectors.joining());
+                && new Rejections(seen.context().orElseThrow().history().proven())
+                        .entryOf(ignored.review())
+                        .isPresent();
     }
 
     /** Says why the approvals of an earlier round do not count, as the end of the message of a change that waits for approvals. */

@@ -49,6 +49,7 @@ import dev.holdpoint.reconcile.round.KeptApprovals;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.round.RoundReader;
+import dev.holdpoint.reconcile.round.RoundRejections;
 import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.review.derive.Derived;
 import dev.holdpoint.review.derive.Preview;
@@ -138,7 +139,8 @@ class AttestPerformerTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(new Preview(derived, template, new TreeMap<>())),
-                Optional.of(new RoundJudge.Counted(world.shop.poll(1), tags, votes, List.of(), KeptApprovals.NONE)));
+                Optional.of(new RoundJudge.Counted(
+                        world.shop.poll(1), tags, votes, List.of(), KeptApprovals.NONE, RoundRejections.NONE)));
     }
 
     private Optional<Long> order() {

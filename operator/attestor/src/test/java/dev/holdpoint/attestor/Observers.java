@@ -5,8 +5,10 @@ import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.ports.git.Ledger;
 import dev.holdpoint.reconcile.Lister;
+import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import java.util.List;
 import java.util.function.Function;
@@ -40,17 +42,21 @@ final class Observers {
                 context -> {
                     throw new UnsupportedOperationException("this test observes the change itself");
                 },
-                new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK));
+                new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK),
+                new EndingDecisions(new RoundJudge(OperatorSignatures::good), reviews(world)));
     }
 
-    static AttestObserver withoutForge(ShopWorld world, AttestorDependencies parts) {
-        ReviewReader reviews = new ReviewReader(
+    private static ReviewReader reviews(ShopWorld world) {
+        return new ReviewReader(
                 Forges.NONE,
                 world.changes(),
                 change -> {},
                 world.ports().steady(),
                 new ForgeCheckpoints(
                         world.kube.client(), "attestor", world.ports().clock()));
-        return new AttestObserver(world.ports(), parts, reviews, world.changes());
+    }
+
+    static AttestObserver withoutForge(ShopWorld world, AttestorDependencies parts) {
+        return new AttestObserver(world.ports(), parts, reviews(world), world.changes());
     }
 }

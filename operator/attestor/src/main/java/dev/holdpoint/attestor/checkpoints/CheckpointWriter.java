@@ -133,7 +133,7 @@ public final class CheckpointWriter {
         Refs refs = git.fetch();
         ReferencedChanges finished = new ReferencedChanges(history);
         Set<String> needed = new HashSet<>(finished.ofPullRequests(openNames, horizon));
-        needed.addAll(finished.ofRevisions(changes, all));
+        needed.addAll(finished.ofRejections(changes, all, horizon));
         needed.addAll(finished.inStaging(stacks, horizon));
         refs.at(RefNames.HEADS + repository.getSpec().baseBranch).ifPresent(base -> {
             needed.addAll(finished.onBranches(git, refs, base));

@@ -3,12 +3,12 @@ package dev.holdpoint.attestor.checkpoints;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.ledger.StackApply;
 import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.ports.git.Refs;
@@ -68,13 +68,12 @@ record ReferencedChanges(History history) {
         return name.lookingAt() ? Optional.of(name.group()) : Optional.empty();
     }
 
-    /** A rejection follows a revision, so an open change needs the decisions on all its earlier ones. */
-    Set<String> ofRevisions(Changes changes, List<InfrastructureChange> outlines) {
+    /** A rejection belongs to its pull request, so a rejected open change needs the decisions on all its earlier revisions. */
+    Set<String> ofRejections(Changes changes, List<InfrastructureChange> outlines, Instant horizon) {
         EarlierRevisions revisions = new EarlierRevisions(changes);
-        List<VoteContext> rounds = history.proven().stream()
-                .flatMap(entry -> entry.poll().stream())
-                .toList();
-        return outlines.stream()
+        Rejections rejections = new Rejections(history.proven());
+        Set<String> uids = new HashSet<>(rejections.toCarry(horizon.minus(PULL_REQUEST_IDLE)));
+        outlines.stream()
                 .filter(outline -> !ChangeObservation.of(outline).hasEnded())
                 .flatMap(outline ->
                         changes
@@ -82,9 +81,10 @@ record ReferencedChanges(History history) {
                                         outline.getMetadata().getNamespace(),
                                         outline.getMetadata().getName())
                                 .stream())
-                .flatMap(change -> rounds.stream().filter(round -> revisions.includes(change, round)))
-                .map(round -> round.template().subject().uid())
-                .collect(Collectors.toSet());
+                .map(revisions::of)
+                .filter(rejections::any)
+                .forEach(chain -> uids.addAll(rejections.decided(chain)));
+        return uids;
     }
 
     /** The authors of a failed change cannot approve a pull request that has its branch. */

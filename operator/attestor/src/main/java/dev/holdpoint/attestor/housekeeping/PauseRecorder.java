@@ -10,6 +10,7 @@ import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.Interventions;
+import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.ports.git.Ledger;
 import dev.holdpoint.ports.git.Refs;
 import dev.holdpoint.reconcile.Lister;
@@ -25,10 +26,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Appends the signed requests to pause and resume applies to each repository's ledger, which alone says what is paused. */
+/** Appends the signed requests that belong to no round to each repository's ledger: pauses, resumes and withdrawals of rejections. */
 public final class PauseRecorder implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(PauseRecorder.class);
 
@@ -63,7 +65,8 @@ public final class PauseRecorder implements Runnable {
 
     /** Returns whether the ledger has all valid requests among these refs now. */
     public boolean recordNew(ChangeRepository repository, Refs refs) {
-        List<String> ids = refs.below(RefNames.PAUSE_TAGS).stream()
+        List<String> ids = Stream.of(RefNames.PAUSE_TAGS, RefNames.WITHDRAWAL_TAGS)
+                .flatMap(prefix -> refs.below(prefix).stream())
                 .flatMap(ref -> refs.at(ref).stream())
                 .toList();
         String uid = repository.getMetadata().getUid();
@@ -103,7 +106,23 @@ public final class PauseRecorder implements Runnable {
                 remember(states, entry.get().stack(), history);
             }
         }
+        for (SignedTag tag : ports.repositories().apply(repository).tags(refs, RefNames.WITHDRAWAL_TAGS)) {
+            Instant now = ports.clock().instant().truncatedTo(ChronoUnit.SECONDS);
+            List<Ledger.Draft> lifts = withdrawn(tag, history, now);
+            Optional<History> next = lifts.isEmpty() ? Optional.of(history) : ledger.append(history, lifts);
+            if (next.isEmpty()) {
+                return false;
+            }
+            history = next.get();
+        }
         return true;
+    }
+
+    private static List<Ledger.Draft> withdrawn(SignedTag tag, History history, Instant now) {
+        return RosterHistory.at(history, history.head().hex()).stream()
+                .flatMap(roster -> new Rejections(history.proven()).withdrawnBy(tag, roster, now).stream())
+                .map(lift -> Ledger.Draft.of(now, lift))
+                .toList();
     }
 
     /** One stack that remembers the head is enough: nothing is appended to a ledger that lacks it. */

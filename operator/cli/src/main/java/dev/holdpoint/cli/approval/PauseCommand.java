@@ -4,7 +4,6 @@ import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.InterventionRequest.Action;
 import dev.holdpoint.core.ledger.History;
@@ -66,13 +65,13 @@ public final class PauseCommand extends CliCommand {
         }
         InterventionRequest request = new InterventionRequest(action, stack, before.head(), reason);
         String ref = InterventionOptions.publish(
-                signer, before, request, stack, emptyCommit(signer.remote().git()));
+                signer, before, request, stack, signer.emptyCommit("Pause or resume applies"));
         History after = options.await(
                         signer.remote(),
                         ledger -> Optional.of(ledger).filter(it -> !new Interventions(it).isCurrent(request)))
                 .orElseThrow(() -> options.unconfirmed(
                         action == Action.PAUSE ? "applies may still start" : "applies are still paused"));
-        removeTag(signer, ref);
+        signer.remove(ref);
         Intervention entry = after.pauses().stream()
                 .filter(it -> it.request().equals(Optional.of(request)))
                 .findFirst()
@@ -103,25 +102,5 @@ public final class PauseCommand extends CliCommand {
                 .map(order -> order.template().subject())
                 .filter(change -> !ledger.ended(change.uid()))
                 .map(change -> change.id().toString());
-    }
-
-    /** The tag's target. It has no files and no parents, so it starts no CI and costs the roles no fetch of a history. */
-    private static String emptyCommit(GitWork git) {
-        return git.value(
-                "-c",
-                "user.name=Holdpoint",
-                "-c",
-                "user.email=pause@holdpoint.invalid",
-                "commit-tree",
-                "--no-gpg-sign",
-                "-m",
-                "Pause or resume applies",
-                git.value("mktree"));
-    }
-
-    /** The ledger has its own copy. A forge may forbid the deletion, and the tag then stays without effect. */
-    private static void removeTag(TagSigner signer, String ref) {
-        signer.remote().git().attempt("update-ref", "-d", ref);
-        signer.remote().git().attempt("push", "-q", signer.remote().name(), ":" + ref);
     }
 }

@@ -66,6 +66,27 @@ record TagSigner(ChangeRemote remote, String person, Optional<String> key, Optio
         return String.join(", ", names(refs));
     }
 
+    /** A target for a tag of no round. It has no files and no parents, so it starts no CI and costs the roles no fetch of a history. */
+    String emptyCommit(String message) {
+        GitWork git = remote.git();
+        return git.value(
+                "-c",
+                "user.name=Holdpoint",
+                "-c",
+                "user.email=pause@holdpoint.invalid",
+                "commit-tree",
+                "--no-gpg-sign",
+                "-m",
+                message,
+                git.value("mktree"));
+    }
+
+    /** Deletes a tag that the ledger has. A forge may forbid the deletion, and the tag then stays without effect. */
+    void remove(String ref) {
+        remote.git().attempt("update-ref", "-d", ref);
+        remote.git().attempt("push", "-q", remote.name(), ":" + ref);
+    }
+
     private static List<String> names(List<String> refs) {
         return refs.stream().map(ref -> ref.substring(RefNames.TAGS.length())).toList();
     }

@@ -13,7 +13,9 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.pullrequest.PlanGroup;
 import dev.holdpoint.review.text.PlanSummary;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +62,12 @@ public final class VoteCommand extends CliCommand {
                     "to approve a critical plan that destroys data, the address of such a resource; repeat it for each. Without it you are asked on the terminal")
     private List<String> confirmed = new ArrayList<>();
 
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "how long to wait until the ledger has a rejection (default: ${DEFAULT-VALUE})")
+    private int timeout = 15;
+
     /** @param decision approve, reject or withdraw */
     public VoteCommand(String decision) {
         this(decision, UserSession.ofProcess());
@@ -81,11 +89,31 @@ public final class VoteCommand extends CliCommand {
     @Override
     protected int run() {
         TagSigner signer = signing.signer(user);
-        Map<ChangeId, String> heads = signer.remote().fetchAll(resolve(ChangeResolver.of(signer.remote(), terminal)));
-        List<ChangeId> names = covered(heads, signer.remote());
+        ChangeResolver resolver = ChangeResolver.of(signer.remote(), terminal);
+        RejectionReceipt receipt = new RejectionReceipt(signer, terminal, Duration.ofSeconds(timeout));
+        Map<ChangeId, Published> previews;
+        try {
+            previews = previews(signer.remote(), resolver);
+        } catch (UserError noPlan) {
+            if (decision.equals("withdraw") && new RejectionWithdrawal(signer, receipt).of(changes)) {
+                return Exit.DONE;
+            }
+            throw noPlan;
+        }
+        if (decision.equals("withdraw")
+                && previews.values().stream().anyMatch(it -> !it.refusedBy().isEmpty())
+                && new RejectionWithdrawal(signer, receipt).of(changes)) {
+            return Exit.DONE;
+        }
+        // One stack's rejection blocks them all, so a refused one need not be signed.
+        if (decision.equals("reject")
+                && previews.values().stream().anyMatch(it -> it.refusedBy().isEmpty())) {
+            previews.values().removeIf(it -> !it.refusedBy().isEmpty());
+        }
+        List<ChangeId> names = List.copyOf(previews.keySet());
         List<CombinedStatement.Section> rounds = new ArrayList<>();
         for (ChangeId name : names) {
-            Published preview = read(name, heads.get(name), signer.remote());
+            Published preview = previews.get(name);
             terminal.note(preview.review());
             if (!preview.refusedBy().isEmpty()) {
                 return stop(
@@ -93,10 +121,14 @@ public final class VoteCommand extends CliCommand {
                         "round " + preview.template().round() + " of " + name + " is refused by "
                                 + String.join(", ", preview.refusedBy())
                                 + ". No vote on a refused plan counts, so there is"
-                                + " nothing to " + decision + "; the review above says what the requester does first.");
+                                + " nothing to " + decision + "; the review above says what the requester does first."
+                                + (decision.equals("reject")
+                                        ? " To block its revisions too, request changes on its pull request."
+                                        : ""));
             }
             rounds.add(new CombinedStatement.Section(preview.template(), preview.head()));
         }
+        List<CombinedStatement.Section> counting = decision.equals("reject") ? receipt.allowed(rounds) : rounds;
         Optional<String> unconfirmed = rounds.size() == 1
                 ? confirm(names.getFirst(), rounds.getFirst().statement())
                 : confirm(new CombinedStatement(rounds));
@@ -116,7 +148,7 @@ public final class VoteCommand extends CliCommand {
         String pushed =
                 new VoteTag(rounds, decision, typed).cast(signer, user.clock().instant(), terminal::note);
         if (decision.equals("reject")) {
-            requireOpen(rounds, signer.remote());
+            receipt.confirm(counting);
         }
         terminal.say(decision + " signed and pushed as " + pushed);
         return Exit.DONE;
@@ -125,7 +157,7 @@ public final class VoteCommand extends CliCommand {
     /** A stack of a pull request may get its plan only after the others are applied. The digest shows that it is not meant. */
     private List<ChangeId> covered(Map<ChangeId, String> heads, ChangeRemote remote) {
         List<ChangeId> all = List.copyOf(heads.keySet());
-        if (plan == null || changes.size() > 1 || all.size() == 1) {
+        if ((plan == null && !decision.equals("reject")) || changes.size() > 1 || all.size() == 1) {
             return all;
         }
         List<ChangeId> planned =
@@ -139,13 +171,11 @@ public final class VoteCommand extends CliCommand {
         return planned;
     }
 
-    /** The requester may have revised the change while its review was being read. Nothing is recorded after a change's end. */
-    private void requireOpen(List<CombinedStatement.Section> rounds, ChangeRemote remote) {
-        if (remote.haveEnded(
-                rounds.stream().map(it -> it.statement().subject().uid()).toList())) {
-            throw UserError.refused(
-                    "the change has ended meanwhile, so this rejection may not count. If its pull request has a revision, reject that one");
-        }
+    private Map<ChangeId, Published> previews(ChangeRemote remote, ChangeResolver resolver) {
+        Map<ChangeId, String> heads = remote.fetchAll(resolve(resolver));
+        Map<ChangeId, Published> previews = new LinkedHashMap<>();
+        covered(heads, remote).forEach(name -> previews.put(name, read(name, heads.get(name), remote)));
+        return previews;
     }
 
     private Published read(ChangeId name, String head, ChangeRemote remote) {

@@ -36,7 +36,9 @@ record VoteTag(List<CombinedStatement.Section> rounds, String decision, List<Str
         CombinedStatement.Section first = part.sections().getFirst();
         byte[] text = rounds.size() == 1 ? first.statement().render() : part.render();
         // A signature of several plans may count for some of them only.
-        Optional<Roster> roster = signer.roster().filter(any -> rounds.size() == 1);
+        Optional<Roster> roster = decision.equals("reject")
+                ? signer.remote().roster()
+                : signer.roster().filter(any -> rounds.size() == 1);
         VoteVerifier.Known known = new VoteVerifier.Known(
                 first.statement(),
                 roster,

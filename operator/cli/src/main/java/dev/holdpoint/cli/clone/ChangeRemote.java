@@ -11,6 +11,7 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.review.derive.PreviewOrigin;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.RosterHistory;
@@ -117,6 +118,11 @@ public record ChangeRemote(Clone local, String name) {
                                 .flatMap(it -> RosterHistory.at(it, it.head().hex()))));
     }
 
+    /** The stack that a preview was planned for; empty for one of an early release. */
+    public Optional<String> stackOf(String preview) {
+        return PreviewOrigin.read(git().bytes("cat-file", "commit", preview)).map(PreviewOrigin::stack);
+    }
+
     /** The ledger from its last checkpoint on, fetched now. Its signatures are not verified: the cluster decides what counts. */
     public History ledger() {
         String commit = fetch(RefNames.LEDGER_BRANCH)
@@ -143,13 +149,5 @@ public record ChangeRemote(Clone local, String name) {
                 .max(Comparator.naturalOrder())
                 .map(entry -> git().bytes("show", entry.replaceFirst("\\.txt$", "/" + SettingsRecorded.TEXT)))
                 .flatMap(canonical -> new CanonicalSettings().roster(canonical).ok());
-    }
-
-    /** Whether the ledger, fetched now, records the end of all changes with these UIDs. */
-    public boolean haveEnded(List<String> uids) {
-        return fetch(RefNames.LEDGER_BRANCH)
-                .flatMap(commit -> new LedgerInClone(local, commit).recent())
-                .filter(ledger -> uids.stream().allMatch(ledger::ended))
-                .isPresent();
     }
 }

@@ -79,6 +79,7 @@ final class ChangeFeedback {
             return Optional.empty();
         }
         return Optional.of("To revise the change, " + how
-                + (change.getStatus().pullRequest == null ? "" : " The revision continues on the same pull request."));
+                + (change.getStatus().pullRequest == null ? "" : " The revision continues on the same pull request.")
+                + " The person who rejected must approve it, or others must overrule them.");
     }
 }

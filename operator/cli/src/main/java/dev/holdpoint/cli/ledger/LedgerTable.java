@@ -12,6 +12,7 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.ProviderPermission;
+import dev.holdpoint.core.ledger.RejectionLifted;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.StagingRecord;
@@ -72,6 +73,7 @@ final class LedgerTable {
                                 .map(plan -> ", plan " + runConfig(plan))
                                 .orElse("") + ": refused by "
                         + String.join(", ", refused.rules());
+            case RejectionLifted lift -> lift.words();
             case LedgerGap gap -> gap.words();
             case Checkpoint checkpoint ->
                 "carries the entries since " + checkpoint.horizon()

@@ -20,6 +20,7 @@ import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.RejectionLifted;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.VoteRecorded;
@@ -164,6 +165,7 @@ final class Waiting {
             case PlanApproved approved -> Optional.empty();
             case PodIntended intended -> Optional.empty();
             case Intervention intervention -> Optional.empty();
+            case RejectionLifted lift -> Optional.empty();
             case LedgerGap gap -> Optional.empty();
             case Checkpoint checkpoint -> Optional.empty();
             case SettingsRecorded settings -> Optional.empty();

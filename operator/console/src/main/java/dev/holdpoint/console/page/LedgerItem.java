@@ -11,6 +11,7 @@ import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.RejectionLifted;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.VoteRecorded;
@@ -38,7 +39,7 @@ record LedgerItem(
                 switch (entry.kind()) {
                     case APPROVED, APPLIED -> Badge.good(kind);
                     case REFUSED, FAILED, STOP, KILL, PAUSE -> Badge.bad(kind);
-                    case VOTE, REVIEW -> Badge.busy(kind);
+                    case VOTE, LIFTED, REVIEW -> Badge.busy(kind);
                     case SETTINGS, RESUME, INTENT, ENDED, TAKEOVER, CHECKPOINT -> Badge.plain(kind);
                 },
                 sentence(proven),
@@ -62,6 +63,7 @@ record LedgerItem(
                         : it.person() + verb(it.review().decision()) + round + " on the pull request";
             case PlanApproved it -> "Plan of" + round + " approved " + by(it.ballot()) + it.remarks();
             case ChangeRefused it -> "Refused in" + round + ": " + String.join(", ", it.rules());
+            case RejectionLifted it -> it.words();
             case LedgerGap it -> "Gap: " + it.words();
             case Checkpoint it -> "Checkpoint: applies verify the ledger from here on";
             case Intervention it -> it.words();

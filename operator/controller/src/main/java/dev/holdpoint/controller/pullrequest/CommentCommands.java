@@ -141,6 +141,7 @@ final class CommentCommands {
                                             : problem,
                                     word));
                 case CommentCommand.Why why -> reply(discussion, command, () -> why(discussion, changes));
+                case CommentCommand.Unreject unreject -> reply(discussion, command, PullRequestNotices::unrejected);
                 case CommentCommand.Allow allow ->
                     reply(discussion, command, () -> allow(discussion, command, allow, changes));
                 case CommentCommand.Stop stop ->

@@ -130,8 +130,9 @@ final class PullRequestPerformer {
             case SET_STATUS -> status(pull(), head, shown.orElseThrow().status());
             case SET_APPLIED ->
                 status(pull(), head, new Forge.CommitStatus(Forge.CommitStatus.State.SUCCESS, "Applied", pull().url()));
-            case REQUEST_REVIEWS ->
-                parts.reviewers()
+            case REQUEST_REVIEWS -> {
+                parts.reviewers().requestFromRejecters(context, forge, pull());
+                yield parts.reviewers()
                         .request(
                                 context,
                                 forge,
@@ -140,6 +141,10 @@ final class PullRequestPerformer {
                                 shown.orElseThrow().changes())
                         .map(round -> result(it -> it.reviewersRound = round))
                         .orElse(Reply.DONE);
+            }
+            case ANSWER_LATE_REVIEWS ->
+                done(() -> shown.ifPresent(
+                        it -> UncountedReviews.answerLate(seen.discussion(), it.changes(), parts.commands())));
             case ANSWER_COMMANDS -> done(() -> parts.commands().answer(seen.commands.get()));
             case READ_FEEDBACK -> {
                 shown.ifPresent(it -> UncountedReviews.answer(seen.discussion(), it.changes(), parts.commands()));

@@ -12,9 +12,11 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.round.RoundScopes;
 import dev.holdpoint.review.derive.KeptTiers;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Requests reviews from the people who may approve a round, once in each round. */
 final class ReviewerRequests {
-    /** GitHub's limit; a larger roster would only get noise. */
+    /** GitHub's limit. A larger roster would only get noise. */
     private static final int MAX_REVIEWERS = 15;
 
     /** The requests that were sent for a group, whose stacks mostly have the same approvers. */
@@ -76,6 +78,41 @@ final class ReviewerRequests {
             sent.put(request, true);
         }
         return Optional.of(status.round);
+    }
+
+    /**
+     * Asks the people who rejected an earlier revision, or a separate change of the same resources, to look at this plan. Such a person
+     * may be barred from approving it, and the change may not wait for approval.
+     */
+    void requestFromRejecters(ChangeContext context, Forge forge, Forge.PullRequest pull) {
+        ChangeStatus status = context.change().getStatus();
+        List<String> people = Stream.ofNullable(status.rejections)
+                .flatMap(List::stream)
+                .filter(it -> Boolean.TRUE.equals(it.revised) && it.overruledBy == null)
+                .map(it -> it.person)
+                .distinct()
+                .sorted()
+                .toList();
+        String request = List.of(pull.url(), RoundScopes.revision(context.change()), people)
+                .toString();
+        if (people.isEmpty()
+                || !status.round.equals(status.countedRound)
+                || sent.get(request).isPresent()) {
+            return;
+        }
+        Instant opened = Instant.parse(status.plan.publishedAt);
+        Set<ForgeAccount> done = forge.reviews(pull.number()).stream()
+                .filter(review ->
+                        !review.submitted().isBefore(opened) && review.commit().equals(pull.headCommit()))
+                .map(ForgeReview::account)
+                .collect(Collectors.toCollection(HashSet::new));
+        done.add(new ForgeAccount(forge.address(), pull.author()));
+        List<Long> accounts = accounts(
+                people.stream().flatMap(name -> context.settings().roster().person(name).stream()), forge, done);
+        if (!accounts.isEmpty()) {
+            forge.requestReviews(pull.number(), accounts, Optional.of(opened));
+        }
+        sent.put(request, true);
     }
 
     /** The people's accounts on this forge that have not reviewed yet. */

@@ -7,8 +7,14 @@ import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.ledger.Entry;
+import dev.holdpoint.core.ledger.OrderReleases;
+import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
+import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.PullRequestNotices;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +36,47 @@ final class UncountedReviews {
                 commands.replyOnce(discussion, "<!-- holdpoint:review " + review + " -->\n", () -> text);
             }
         });
+    }
+
+    /** Replies to the rejections that the attestor did not read before it released an apply pod. */
+    static void answerLate(
+            CommentCommands.Discussion discussion, List<InfrastructureChange> shown, CommentCommands commands) {
+        ChangeContext context = discussion.context();
+        for (ForgeReview review : context.settings().countsReviews()
+                ? ForgeReview.latest(
+                        discussion.forge().reviews(discussion.pull().number()))
+                : List.<ForgeReview>of()) {
+            context.settings()
+                    .roster()
+                    .holderOf(review.account())
+                    .filter(any -> review.decision() == Decision.REJECT)
+                    .ifPresent(person -> {
+                        long recorded = new Rejections(context.history().proven())
+                                .entryOf(review)
+                                .map(Entry::number)
+                                .orElse(Long.MAX_VALUE);
+                        List<InfrastructureChange> missed = shown.stream()
+                                .filter(it -> person.mayVoteOn(ChangeGroup.stack(it))
+                                        && OrderReleases.of(
+                                                        context.history(),
+                                                        it.getMetadata().getUid())
+                                                .filter(release -> release.number() < recorded)
+                                                .isPresent())
+                                .toList();
+                        if (!missed.isEmpty()) {
+                            commands.replyOnce(
+                                    discussion,
+                                    "<!-- holdpoint:review " + review.id() + " -->\n",
+                                    () -> PullRequestNotices.tooLate(
+                                            person.name(),
+                                            missed.stream()
+                                                    .filter(it -> !ChangeProgress.of(it)
+                                                            .hasEnded())
+                                                    .map(it -> ChangeIds.of(it).toString())
+                                                    .toList()));
+                        }
+                    });
+        }
     }
 
     /** By review id. Accounts that are not on the roster get no reply. */

@@ -25,14 +25,8 @@ public sealed interface Ballot {
      */
     record Pending(Set<String> approvers, Set<String> unrecorded, List<String> missing) implements Ballot {}
 
-    /**
-     * Somebody rejected it.
-     *
-     * @param by who
-     * @param overruledBy at least one person more than the quorum, none of them a rejecter; empty unless there are so
-     *     many. The round stays over; they make a new one possible, on record
-     */
-    record Denied(Set<String> by, Set<String> overruledBy) implements Ballot {}
+    /** Somebody rejected it, in this round or in another of its pull request. */
+    record Denied(Set<String> by) implements Ballot {}
 
     /** Enough people approved. Only {@link #judge} makes one. */
     final class Granted implements Ballot {
@@ -77,15 +71,14 @@ public sealed interface Ballot {
                 .filter(vote -> !recorded.replaced().contains(vote.digest()))
                 .toList();
         Set<String> rejected = people(latest, Decision.REJECT, recorded.rejected());
+        if (!rejected.isEmpty()) {
+            return new Denied(rejected);
+        }
         Set<String> withdrawn = people(latest, Decision.WITHDRAW, recorded.withdrawn());
         Map<String, Vote> counted = new TreeMap<>();
         Set<String> unrecorded = new TreeSet<>();
         for (Vote vote : latest) {
-            if (vote.decision() != Decision.APPROVE
-                    || withdrawn.contains(vote.person())
-                    || rejected.contains(vote.person())
-                    // An approval from before a rejection cannot overrule it.
-                    || (vote.keptFrom().isPresent() && !rejected.isEmpty())) {
+            if (vote.decision() != Decision.APPROVE || withdrawn.contains(vote.person())) {
                 continue;
             }
             if (vote.keptFrom().isPresent() || recorded.votes().contains(vote.digest())) {
@@ -94,10 +87,7 @@ public sealed interface Ballot {
                 unrecorded.add(vote.person());
             }
         }
-        if (!rejected.isEmpty()) {
-            boolean overruled = counted.size() > quorum.required();
-            return new Denied(rejected, overruled ? Set.copyOf(counted.keySet()) : Set.of());
-        }
+
         List<Vote> approvals = List.copyOf(counted.values());
         List<String> missing = Shortfall.of(quorum, approvals);
         if (missing.isEmpty()) {

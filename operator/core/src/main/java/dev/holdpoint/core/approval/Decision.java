@@ -6,7 +6,7 @@ import java.util.Optional;
 /** One person's decision on one round. */
 public enum Decision {
     APPROVE("approve"),
-    /** Blocks the change until this person approves or withdraws, even if its tag is deleted. */
+    /** Blocks the pull request until it is lifted, even if its tag is deleted. */
     REJECT("reject"),
     /** Takes this person's approval or rejection back; stays, even if its tag is deleted. */
     WITHDRAW("withdraw");

@@ -38,21 +38,26 @@ final class Eligibility {
                         ? right(
                                 "voter-in-chain",
                                 person.name()
-                                        + " asked for this change, wrote part of it or owns the agent that did: somebody else must vote",
+                                        + " asked for this change, wrote part of it or owns the agent that did: somebody else must approve",
                                 VoteFinding.NextActor.APPROVERS)
                         : Optional.empty();
         };
     }
 
-    /** All three checks of the person. */
-    static Optional<VoteFinding> of(Person person, Roster roster, VoteContext poll) {
-        return tier(person, poll.template())
-                .or(() -> stack(person, poll.stack()))
-                .or(() -> independence(person, roster, poll.origin()));
+    /** Anyone who may approve the stack can reject or withdraw, at any tier, and also if the change is their own. */
+    static Optional<VoteFinding> of(Person person, Decision decision, Roster roster, VoteContext poll) {
+        return decision != Decision.APPROVE
+                ? stack(person, poll.stack())
+                : tier(person, poll.template())
+                        .or(() -> stack(person, poll.stack()))
+                        .or(() -> independence(person, roster, poll.origin()));
     }
 
-    static Optional<VoteFinding> expiry(ApprovalStatement template, Instant now) {
-        return template.expiredAt(now).map(why -> current("round-expired", why));
+    /** Only an approval expires. */
+    static Optional<VoteFinding> expiry(ApprovalStatement template, Decision decision, Instant now) {
+        return template.expiredAt(now)
+                .filter(any -> decision == Decision.APPROVE)
+                .map(why -> current("round-expired", why));
     }
 
     static Optional<VoteFinding> staleness(ApprovalStatement template, RoundFacts facts) {

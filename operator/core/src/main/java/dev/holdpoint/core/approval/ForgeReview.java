@@ -65,6 +65,10 @@ public record ForgeReview(
                 && decision == other.decision;
     }
 
+    public boolean isAfter(ForgeReview other) {
+        return pullRequest == other.pullRequest ? id > other.id : submitted.isAfter(other.submitted);
+    }
+
     /** Each account's latest review, oldest first. Earlier ones never count, even when the latest is dismissed. */
     public static List<ForgeReview> latest(List<ForgeReview> all) {
         Map<ForgeAccount, ForgeReview> latest = new HashMap<>();

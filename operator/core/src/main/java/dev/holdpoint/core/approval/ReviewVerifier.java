@@ -34,17 +34,22 @@ public record ReviewVerifier(VoteContext poll, Roster roster, Instant published)
                     review, Optional.empty(), new VoteFinding(VoteStep.PERSON, "voter-unknown", why, PLATFORM));
         }
         Person person = reviewer.get();
-        return Eligibility.of(person, roster, poll)
+        return Eligibility.of(person, review.decision(), roster, poll)
                 .or(() -> binding(review))
                 .or(() -> DataConfirmation.finding(
                         poll.template(),
                         review.decision(),
                         review.typed(),
                         "approve again with each address in the review's text (on GitLab, in a new comment)"))
-                .or(() -> Eligibility.expiry(poll.template(), now))
+                .or(() -> Eligibility.expiry(poll.template(), review.decision(), now))
                 .or(() -> Eligibility.staleness(poll.template(), facts))
                 .<Result>map(finding -> new Result.Ignored(review, Optional.of(person.name()), finding))
                 .orElseGet(() -> new Result.Counts(review, vote(review, person)));
+    }
+
+    /** Whether the review approves this round's plan, whether or not its reviewer may. It then takes back their own rejection. */
+    public boolean approvesPlan(ForgeReview review) {
+        return review.decision() == Decision.APPROVE && binding(review).isEmpty();
     }
 
     private Optional<VoteFinding> binding(ForgeReview review) {

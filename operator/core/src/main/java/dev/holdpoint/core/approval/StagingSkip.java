@@ -79,7 +79,7 @@ public record StagingSkip(VoteContext poll, Roster roster) {
         if (person.maxTier().compareTo(Tier.HIGH) < 0) {
             return Optional.of(person.name() + " may not approve at tier high, and so may not skip staging");
         }
-        return Eligibility.of(person, roster, poll)
+        return Eligibility.of(person, Decision.APPROVE, roster, poll)
                 .map(VoteFinding::message)
                 .or(() -> holder.key().objection(poll.template().tier(), now));
     }

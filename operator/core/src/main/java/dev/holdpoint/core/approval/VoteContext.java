@@ -12,7 +12,8 @@ import java.util.Set;
  * @param stack the stack that would change
  * @param origin the requester and the authors of the change
  * @param basis present if the stack's policies keep approvals
- * @param content empty in an entry of an earlier release
+ * @param scope empty in an entry of an earlier release
+ * @param content present only in an entry of release 0.5.0
  */
 public record VoteContext(
         ApprovalStatement template,
@@ -20,10 +21,11 @@ public record VoteContext(
         String stack,
         Origin origin,
         Optional<RoundBasis> basis,
+        Optional<RoundScope> scope,
         Optional<RoundContent> content) {
     public VoteContext(
             ApprovalStatement template, String previewCommit, String stack, Origin origin, Optional<RoundBasis> basis) {
-        this(template, previewCommit, stack, origin, basis, Optional.empty());
+        this(template, previewCommit, stack, origin, basis, Optional.empty(), Optional.empty());
     }
 
     /** A round whose approvals are never kept. */
@@ -35,10 +37,11 @@ public record VoteContext(
     public VoteContext alsoBarring(Origin later) {
         Set<String> emails = new HashSet<>(origin.emails());
         emails.addAll(later.emails());
-        return new VoteContext(template, previewCommit, stack, new Origin(origin.requester(), emails), basis, content);
+        return new VoteContext(
+                template, previewCommit, stack, new Origin(origin.requester(), emails), basis, scope, content);
     }
 
-    public VoteContext with(Optional<RoundContent> known) {
-        return new VoteContext(template, previewCommit, stack, origin, basis, known);
+    public VoteContext with(RoundScope known) {
+        return new VoteContext(template, previewCommit, stack, origin, basis, Optional.of(known), Optional.empty());
     }
 }

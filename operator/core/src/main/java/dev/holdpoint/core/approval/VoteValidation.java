@@ -4,6 +4,7 @@ import static dev.holdpoint.core.approval.VoteFinding.NextActor.APPROVERS;
 import static dev.holdpoint.core.approval.VoteFinding.NextActor.PLATFORM;
 
 import dev.holdpoint.core.change.RefNames;
+import dev.holdpoint.core.verdict.Tier;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -243,7 +244,9 @@ final class VoteValidation {
                     "the tag stands under " + claimed + ", the key is " + person() + "'s",
                     APPROVERS);
         }
-        Optional<String> objection = holder.key().objection(known.template().tier(), now);
+        Optional<String> objection = holder.key()
+                .objection(decision == Decision.APPROVE ? known.template().tier() : Tier.LOW, now)
+                .filter(any -> decision != Decision.REJECT);
         if (objection.isPresent()) {
             return fails(VoteStep.PERSON, "key-too-new", objection.get(), APPROVERS);
         }
@@ -257,6 +260,7 @@ final class VoteValidation {
     private StepResult right(Roster roster) {
         Person person = holder.person();
         Optional<VoteFinding> limited = Eligibility.tier(person, known.template())
+                .filter(any -> decision == Decision.APPROVE)
                 .or(() -> known.stack().flatMap(stack -> Eligibility.stack(person, stack)));
         if (limited.isPresent()) {
             return fails(limited.get());
@@ -266,6 +270,9 @@ final class VoteValidation {
                     VoteStep.RIGHT,
                     "not known here: " + (known.stack().isEmpty() ? "the stack; " : "")
                             + (known.origin().isEmpty() ? "who stands behind the change" : ""));
+        }
+        if (decision != Decision.APPROVE) {
+            return holds(VoteStep.RIGHT, "anyone who may approve the stack may " + decision.word());
         }
         Origin origin = known.origin().get();
         return Eligibility.independence(person, roster, origin).map(this::fails).orElseGet(() -> {
@@ -292,7 +299,7 @@ final class VoteValidation {
     }
 
     private StepResult current() {
-        Optional<VoteFinding> expired = Eligibility.expiry(known.template(), now);
+        Optional<VoteFinding> expired = Eligibility.expiry(known.template(), decision, now);
         if (expired.isPresent()) {
             return fails(expired.get());
         }

@@ -52,6 +52,9 @@ public final class RefNames {
     /** The tags that pause and resume. */
     public static final String PAUSE_TAGS = OWN_TAGS + "_pause/";
 
+    /** The tags that withdraw a rejection outside a round. */
+    public static final String WITHDRAWAL_TAGS = OWN_TAGS + "_withdraw/";
+
     private static final int UID_IN_NAME = 8;
     private static final int COMMIT_IN_NAME = 12;
     private static final int PERSON_PART = 6;

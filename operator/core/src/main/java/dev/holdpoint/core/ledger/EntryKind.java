@@ -12,6 +12,8 @@ public enum EntryKind {
     VOTE,
     /** A forge review that the attestor saw, before it counts. */
     REVIEW,
+    /** A rejection was withdrawn, or lifted for one revision. */
+    LIFTED,
     /** A round was refused. */
     REFUSED,
     /** A plan was approved and its order numbered. */

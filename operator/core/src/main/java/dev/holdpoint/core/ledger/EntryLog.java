@@ -114,6 +114,7 @@ final class EntryLog {
                                 .toList();
                     case VoteRecorded it -> List.of();
                     case ReviewWitnessed it -> List.of();
+                    case RejectionLifted it -> List.of();
                     case ChangeRefused it -> List.of();
                     case Intervention it -> it.action().endsApply() ? List.of() : List.of(new Key.Pauses());
                     case LedgerGap it -> List.of(new Key.Gaps(), new Key.Pauses());

@@ -12,6 +12,7 @@ public sealed interface Fact
         permits SettingsRecorded,
                 VoteRecorded,
                 ReviewWitnessed,
+                RejectionLifted,
                 ChangeRefused,
                 PlanApproved,
                 PodIntended,
@@ -47,6 +48,7 @@ public sealed interface Fact
                 case SETTINGS -> SettingsRecorded.read(in);
                 case VOTE -> VoteRecorded.read(in);
                 case REVIEW -> ReviewWitnessed.read(in);
+                case LIFTED -> RejectionLifted.read(in);
                 case REFUSED -> ChangeRefused.read(in);
                 case APPROVED -> PlanApproved.read(in);
                 case INTENT -> PodIntended.read(in);

@@ -40,10 +40,7 @@ public record Proven(Entry entry, Fact fact, Map<Rule, Integer> omittedUses) {
 
     /** The round that a vote or a review is about. */
     public Optional<VoteContext> poll() {
-        if (fact instanceof VoteRecorded vote) {
-            return Optional.of(vote.poll());
-        }
-        return fact instanceof ReviewWitnessed review ? Optional.of(review.poll()) : Optional.empty();
+        return fact instanceof Decided decided ? Optional.of(decided.poll()) : Optional.empty();
     }
 
     /** Empty for settings, checkpoints and intents, which name no change. */

@@ -2,9 +2,12 @@ package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.approval.RoundContent;
+import dev.holdpoint.core.approval.RoundScope;
 import dev.holdpoint.core.approval.TagOrder;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Optional;
@@ -95,18 +98,47 @@ record RecordedDecision(
 
     /** Deleting a review on the forge makes the one before it the latest again. */
     private boolean isAfter(ForgeReview other) {
-        return review.map(own -> own.pullRequest() == other.pullRequest()
-                        ? own.id() > other.id()
-                        : own.submitted().isAfter(other.submitted()))
+        return review.map(own -> own.isAfter(other))
                 .orElseGet(() ->
                         !tag.orElseThrow().signed().isBefore(other.submitted().truncatedTo(ChronoUnit.SECONDS)));
     }
 
-    /** Whether a round repeats the one of this decision. Entries of earlier releases know only their change. */
-    boolean appliesTo(VoteContext round) {
-        return isIn(round.template().subject().uid(), round.template().round())
-                || poll.content()
-                        .flatMap(own -> round.content().map(own::repeats))
-                        .orElseGet(() -> uid().equals(round.template().subject().uid()));
+    /**
+     * Whether another person decided this after a rejection was recorded, and so could have seen it.
+     *
+     * @param recorded the time of the rejection's entry, because its signer's clock may be ahead
+     */
+    boolean follows(RecordedDecision rejection, Instant recorded) {
+        boolean earlierReview = review.isPresent()
+                && rejection.review.filter(it -> !isAfter(it)).isPresent();
+        return index > rejection.index
+                && !earlierReview
+                && !(time().isBefore(rejection.time()) && time().isBefore(recorded));
+    }
+
+    private Instant time() {
+        return tag.map(TagOrder::signed)
+                .orElseGet(() -> review.orElseThrow().submitted().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /** Whether both entries are of one tag or one review, which can cover several stacks. */
+    boolean isSameAs(RecordedDecision other) {
+        return review.map(own -> other.review.filter(own::isSameAs).isPresent())
+                .orElseGet(() -> digest.equals(other.digest));
+    }
+
+    /** An entry of an earlier release knows only its change. */
+    boolean isOfRevision(VoteContext round) {
+        return poll.scope()
+                .flatMap(own -> round.scope().map(it -> it.revision().equals(own.revision())))
+                .orElseGet(() -> uid().equals(round.template().subject().uid()));
+    }
+
+    /** The approvals that its round needed; 0 if the entry is too old to say. */
+    int required() {
+        return poll.scope()
+                .map(RoundScope::required)
+                .or(() -> poll.content().map(RoundContent::required))
+                .orElse(0);
     }
 }

@@ -1,12 +1,46 @@
 package dev.holdpoint.core.ledger;
 
+import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.VoteContext;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * A rejection that its author has not ended, and that is not overruled.
+ * A rejection that concerns a round.
  *
  * @param poll the round that was rejected
+ * @param pullRequest the one that it was given on
  * @param signed false for a forge review
- * @param blocks false if the current round has other edits and other effects, so that it is only shown
+ * @param required the quorum of the rejected stack; one approval more overrules the rejection
+ * @param overruledBy empty unless it is overruled for the round's revision
  */
-public record Rejection(String person, VoteContext poll, boolean signed, boolean blocks) {}
+public record Rejection(
+        String person,
+        VoteContext poll,
+        Optional<Long> pullRequest,
+        boolean signed,
+        Effect effect,
+        int required,
+        List<String> overruledBy) {
+    /** What the rejection means for the round. Each of these prevents auto-approval. */
+    public enum Effect {
+        /** An overruled rejection still blocks the round in which it was overruled. */
+        BLOCKS,
+        OVERRULED,
+        /** The person is no longer on the roster. */
+        LEFT_ROSTER,
+        /** It is of a separate change that acted on the same resources. */
+        SEPARATE
+    }
+
+    public boolean blocks() {
+        return effect == Effect.BLOCKS;
+    }
+
+    /** Whether this person's approval counts towards overruling it. */
+    public boolean canBeOverruledBy(Person other) {
+        return !other.name().equals(person)
+                && other.mayVoteOn(poll.stack())
+                && poll.template().tier().compareTo(other.maxTier()) <= 0;
+    }
+}

@@ -40,6 +40,7 @@ final class Replay {
             case SettingsRecorded it -> settings(it.document());
             case VoteRecorded it -> vote(it);
             case ReviewWitnessed it -> review(it);
+            case RejectionLifted it -> RejectionLifts.problem(history.proven(), it);
             case PlanApproved it -> approved(it);
             case PodIntended it -> intent(it);
             case ChangeRefused it -> refused(it);
@@ -130,25 +131,19 @@ final class Replay {
                         + approved.ballot().quorum().required() + " were required");
     }
 
-    /** A rejection of an earlier release, which has no content, ended with its round. */
+    /** Only for entries of release 0.5.0. Whether a later rejection blocks depends on the roster, so the audit checks that. */
     private List<String> earlierRejecters(PlanApproved approved) {
         String uid = approved.template().subject().uid();
-        boolean automatic = approved.ballot().cover().isPresent();
-        int required = approved.ballot().quorum().required();
-        // Kept approvals are of the same content. That of an auto-approved round is unknown, and so repeats none.
-        RoundContent unknown = new RoundContent(approved.plan(), approved.plan(), required);
-        return history.polls(uid).reversed().stream()
-                .filter(poll -> automatic
-                        || poll.template().round() == approved.template().round()
+        int round = approved.template().round();
+        Optional<RoundContent> content = history.polls(uid).reversed().stream()
+                .filter(poll -> poll.template().round() == round
                         || approved.ballot().kept().stream()
                                 .anyMatch(
                                         kept -> kept.round() == poll.template().round()))
-                .limit(1)
-                .map(poll -> approved.poll(poll.origin()).with(automatic ? Optional.of(unknown) : poll.content()))
-                .flatMap(round -> history.decisions(uid).rejections(round, required).stream())
-                .filter(it -> it.poll().content().isPresent() && (automatic || it.blocks()))
-                .map(Rejection::person)
-                .toList();
+                .findFirst()
+                .flatMap(VoteContext::content);
+        return history.decisions(uid)
+                .blockedByContent(round, content, approved.ballot().cover().isPresent());
     }
 
     private Optional<String> kept(PlanApproved approved, KeptRound kept) {

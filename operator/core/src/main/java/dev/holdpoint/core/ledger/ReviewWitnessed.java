@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.digest.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
@@ -20,7 +21,8 @@ import java.util.stream.Collectors;
  *     deleted or replaced on the forge
  * @param published when the round's plan was published
  */
-public record ReviewWitnessed(VoteContext poll, String person, ForgeReview review, Instant published) implements Fact {
+public record ReviewWitnessed(VoteContext poll, String person, ForgeReview review, Instant published)
+        implements Fact, Decided {
 
     /** The statement's addresses that the reviewer typed, one a line. No other text of a review is recorded. */
     static final String CONFIRMED = "confirmed.txt";
@@ -32,6 +34,21 @@ public record ReviewWitnessed(VoteContext poll, String person, ForgeReview revie
         review = review.withTyped(poll.template().actions().destroys().stream()
                 .filter(review.typed()::contains)
                 .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public Decision decision() {
+        return review.decision();
+    }
+
+    @Override
+    public Sha256 digest() {
+        return review.digest();
+    }
+
+    @Override
+    public ReviewWitnessed with(VoteContext round) {
+        return new ReviewWitnessed(round, person, review, published);
     }
 
     /** The entry that takes this approval back. */

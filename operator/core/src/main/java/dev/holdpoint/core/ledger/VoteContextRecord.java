@@ -1,8 +1,10 @@
 package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.core.approval.PlannedResources;
 import dev.holdpoint.core.approval.RoundBasis;
 import dev.holdpoint.core.approval.RoundContent;
+import dev.holdpoint.core.approval.RoundScope;
 import dev.holdpoint.core.approval.VoteContext;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -16,6 +18,10 @@ import java.util.TreeSet;
 
 /** Converts a {@link VoteContext} to and from the fields and attachments of a vote's or review's ledger entry. */
 final class VoteContextRecord {
+    private static final String REVISION = "Revision-SHA256";
+    private static final String PULL_REQUEST = "Of-Pull-Request";
+    private static final String RESOURCES = "resources.txt";
+
     private VoteContextRecord() {}
 
     static VoteContext read(FactReader in) {
@@ -27,6 +33,14 @@ final class VoteContextRecord {
                 in.text("Stack"),
                 new Origin(lines[0], emails),
                 readBasis(in),
+                in.optional(REVISION)
+                        .map(any -> new RoundScope(
+                                in.digest(REVISION),
+                                in.optional(PULL_REQUEST).map(number -> in.number(PULL_REQUEST)),
+                                in.small("Required"),
+                                in.optionalAttachment(RESOURCES)
+                                        .map(PlannedResources::parse)
+                                        .orElse(PlannedResources.NONE))),
                 in.optional("Edits-SHA256")
                         .map(any -> new RoundContent(
                                 in.digest("Edits-SHA256"), in.digest("Shown-SHA256"), in.small("Required"))));
@@ -59,6 +73,11 @@ final class VoteContextRecord {
         fields.put("Preview-Commit", poll.previewCommit());
         fields.put("Plan-SHA256", poll.template().pins().plan().hex());
         poll.basis().ifPresent(basis -> addFields(basis, fields));
+        poll.scope().ifPresent(scope -> {
+            fields.put(REVISION, scope.revision().hex());
+            scope.pullRequest().ifPresent(number -> fields.put(PULL_REQUEST, number.toString()));
+            fields.put("Required", Integer.toString(scope.required()));
+        });
         poll.content().ifPresent(content -> {
             fields.put("Edits-SHA256", content.edits().hex());
             fields.put("Shown-SHA256", content.effects().hex());
@@ -75,6 +94,10 @@ final class VoteContextRecord {
         Map<String, byte[]> files = new TreeMap<>();
         files.put(VoteRecorded.TEMPLATE, poll.template().render());
         files.put(VoteRecorded.ORIGIN, origin.toString().getBytes(StandardCharsets.UTF_8));
+        poll.scope()
+                .map(RoundScope::resources)
+                .filter(it -> !it.equals(PlannedResources.NONE))
+                .ifPresent(it -> files.put(RESOURCES, it.render()));
         return files;
     }
 }

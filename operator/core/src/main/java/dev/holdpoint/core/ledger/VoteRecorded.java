@@ -17,7 +17,7 @@ import java.util.Map;
  * @param tag as it stood in Git
  */
 public record VoteRecorded(VoteContext poll, String person, Decision decision, String key, SignedTag tag)
-        implements Fact {
+        implements Fact, Decided {
     /** The raw tag object. */
     public static final String TAG = "vote.tag";
 
@@ -40,8 +40,14 @@ public record VoteRecorded(VoteContext poll, String person, Decision decision, S
     }
 
     /** The vote's name: the digest of its tag. */
+    @Override
     public Sha256 digest() {
         return Sha256.of(tag.raw());
+    }
+
+    @Override
+    public VoteRecorded with(VoteContext round) {
+        return new VoteRecorded(round, person, decision, key, tag);
     }
 
     static VoteRecorded read(FactReader in) {

@@ -59,26 +59,13 @@ class BallotTest {
     void a_reject_ends_the_round_before_anything_is_recorded() {
         Vote no = scene.sound(scene.vote("carol", "reject"));
         assertThat(judge(scene.recorded(alice, bob), TWO, alice, bob, no))
-                .isEqualTo(new Ballot.Denied(Set.of("carol"), Set.of()));
+                .isEqualTo(new Ballot.Denied(Set.of("carol")));
     }
 
     @Test
     void a_reject_stays_when_its_tag_is_gone_even_if_the_person_now_approves() {
         Recorded recorded = new Recorded(scene.recorded(alice, bob).votes(), Set.of("alice"), Set.of());
-        assertThat(judge(recorded, TWO, alice, bob)).isEqualTo(new Ballot.Denied(Set.of("alice"), Set.of()));
-    }
-
-    @Test
-    void quorum_plus_one_others_can_overrule_a_reject_but_the_round_stays_over() {
-        Recorded recorded = new Recorded(scene.recorded(alice, bob, carol).votes(), Set.of("dora"), Set.of());
-        assertThat(judge(recorded, TWO, alice, bob, carol))
-                .isEqualTo(new Ballot.Denied(Set.of("dora"), Set.of("alice", "bob", "carol")));
-    }
-
-    @Test
-    void a_rejecter_cannot_help_to_overrule_the_reject() {
-        Recorded recorded = new Recorded(scene.recorded(alice, bob, carol).votes(), Set.of("carol"), Set.of());
-        assertThat(judge(recorded, TWO, alice, bob, carol)).isEqualTo(new Ballot.Denied(Set.of("carol"), Set.of()));
+        assertThat(judge(recorded, TWO, alice, bob)).isEqualTo(new Ballot.Denied(Set.of("alice")));
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads a pull request's reviews and binds each to the commit that its reviewer saw. Keeps no state. */
 final class GitHubReviews {
@@ -52,7 +53,23 @@ final class GitHubReviews {
         if (readable.isPresent() && !pushes.isCurrent() && mayWait(rows, head, pullRequest.requiredDate())) {
             throw new Lagging("GitHub does not list the push of commit " + head + " yet; Holdpoint retries");
         }
-        return rows.stream().map(row -> review(row, pushes, forge, number)).toList();
+        Set<Long> rejections = dismissedRejections(api, number, rows);
+        return rows.stream()
+                .map(row -> review(row, rejections.contains(number(row, "/id")), pushes, forge, number))
+                .toList();
+    }
+
+    /** A dismissed review no longer shows its decision; the event of its dismissal does. Only an account's last review matters. */
+    private static Set<Long> dismissedRejections(GitHubApi api, long number, List<JsonNode> rows) {
+        Map<Long, String> last = new HashMap<>();
+        rows.forEach(row -> last.put(GitHubJson.user(row), text(row, "/state")));
+        return !last.containsValue(DISMISSED)
+                ? Set.of()
+                : api.all(api.repo + "/issues/" + number + "/events").stream()
+                        .filter(event ->
+                                event.at("/dismissed_review/state").asText("").equalsIgnoreCase(REJECTED))
+                        .map(event -> number(event, "/dismissed_review/review_id"))
+                        .collect(Collectors.toSet());
     }
 
     /** The texts of the submitted reviews, and their line comments. GitHub shows a draft's comments only to its author. */
@@ -92,12 +109,12 @@ final class GitHubReviews {
                                 && time(row, "/submitted_at").plus(RECORD_DELAY).isAfter(now));
     }
 
-    /** GitHub does not list the decision of a dismissed review. It counts for nothing either way. */
-    private static ForgeReview review(JsonNode row, GitHubPushes pushes, String forge, long number) {
+    private static ForgeReview review(
+            JsonNode row, boolean wasRejection, GitHubPushes pushes, String forge, long number) {
         String state = text(row, "/state");
         String named = row.path("commit_id").asText("");
         Instant submitted = time(row, "/submitted_at");
-        boolean rejects = state.equals(REJECTED);
+        boolean rejects = wasRejection || state.equals(REJECTED);
         return new ForgeReview(
                 new ForgeAccount(forge, GitHubJson.user(row)),
                 number,

@@ -56,6 +56,9 @@ public record CommentCommand(long id, long author, Request request) {
 
     public record Withdraw() implements Request {}
 
+    /** Withdraws the commenter's earlier "Request changes" for good. It needs no key. */
+    public record Unreject(Instant written) implements Request {}
+
     /** @param written when the comment was, by the forge's clock */
     public record Stop(boolean kill, Instant written) implements Request {
         /** Whether the change's apply is queued or running, and was ordered before this comment. */
@@ -102,6 +105,7 @@ public record CommentCommand(long id, long author, Request request) {
                         .toList());
             // Any further words are the person's reason, and must not delay a stop.
             case "stop" -> new Stop(words.size() > 1 && words.get(1).matches("--?kill"), written);
+            case "unreject" -> new Unreject(written);
             case "why" -> new Why();
             case "", "help", "-h", "-help", "--help" -> new Help();
             case "withdraw", "cancel" -> new Withdraw();

@@ -1,7 +1,9 @@
 package dev.holdpoint.reconcile.round;
 
+import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.Decided;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import java.util.HashSet;
@@ -19,6 +21,15 @@ import java.util.stream.Stream;
  */
 public record KeptApprovals(List<Vote> votes, List<Fact> unrecorded, Optional<String> lost) {
     public static final KeptApprovals NONE = new KeptApprovals(List.of(), List.of(), Optional.empty());
+
+    /** The people whose rejection of an earlier round is not in the ledger yet. */
+    List<String> rejecters() {
+        return unrecorded.stream()
+                .flatMap(fact -> fact instanceof Decided it && it.decision() == Decision.REJECT
+                        ? Stream.of(it.person())
+                        : Stream.empty())
+                .toList();
+    }
 
     /** With further entries that earlier rounds lack. Each tag is recorded once. */
     KeptApprovals and(List<Fact> late) {

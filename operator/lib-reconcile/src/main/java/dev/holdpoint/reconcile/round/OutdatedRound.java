@@ -5,11 +5,13 @@ import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Recorded;
+import dev.holdpoint.core.approval.ReviewAnswers;
 import dev.holdpoint.core.approval.ReviewVerifier;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteStep;
+import dev.holdpoint.core.ledger.RevisionChain;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.KeptTiers;
 import dev.holdpoint.review.derive.VoteCount;
@@ -36,7 +38,7 @@ public record OutdatedRound(ChangeContext context, VoteContext poll, boolean ver
     public static Optional<OutdatedRound> of(ChangeContext context, EarlierRounds earlier) {
         ChangeStatus status = context.change().getStatus();
         return earlier.verified(context, status.round)
-                .map(poll -> new OutdatedRound(context, poll, true))
+                .map(poll -> new OutdatedRound(context, RoundScopes.scoped(context, poll), true))
                 .or(() -> Optional.ofNullable(status.plan)
                         .map(plan -> plan.head)
                         .flatMap(head -> PublishedRounds.read(context, head))
@@ -60,10 +62,13 @@ public record OutdatedRound(ChangeContext context, VoteContext poll, boolean ver
         return context.settings().toApply(poll.template().tier());
     }
 
-    /** @param rejected whether an approval may end or overrule a rejection, even if it is not kept */
-    public RoundJudge.Counted count(RoundReviews reviews, boolean rejected, Instant now) {
+    /** An approval that cannot be kept is still recorded if it may lift or overrule a rejection. */
+    public RoundJudge.Counted count(RoundReviews reviews, RevisionChain chain, Instant now) {
+        RoundRejections rejections = RoundRejections.of(
+                context, poll, chain, verified ? reviews.answers(context, poll) : ReviewAnswers.NONE, now);
         RoundJudge.Counted all = RoundJudge.asNamed(context, poll, reviews, quorum(), now);
-        return isApprovable() || (verified && rejected) ? all : withoutNewApprovals(all);
+        return (isApprovable() || (verified && rejections.any()) ? all : withoutNewApprovals(all))
+                .with(KeptApprovals.NONE, rejections);
     }
 
     private RoundJudge.Counted withoutNewApprovals(RoundJudge.Counted all) {
@@ -96,6 +101,7 @@ public record OutdatedRound(ChangeContext context, VoteContext poll, boolean ver
                 all.reviews().stream()
                         .filter(seen -> seen.review().decision() == Decision.REJECT)
                         .toList(),
-                KeptApprovals.NONE);
+                KeptApprovals.NONE,
+                RoundRejections.NONE);
     }
 }

@@ -1,15 +1,9 @@
 package dev.holdpoint.reconcile.round;
 
-import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Origin;
-import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.approval.RoundContent;
 import dev.holdpoint.core.approval.VoteContext;
-import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.pullrequest.ShownPlan;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,16 +24,10 @@ final class PublishedRounds {
                 .file(preview, context.id().folder() + "APPROVE.txt")
                 .flatMap(text -> ApprovalStatement.parse(text).ok())
                 .filter(statement -> statement.subject().uid().equals(context.uid()))
-                .map(statement -> new VoteContext(
-                        statement,
-                        preview,
-                        context.stack(),
-                        origin(context),
-                        Optional.empty(),
-                        content(context, preview, context.settings().toApply(statement.tier()))));
+                .map(statement -> new VoteContext(statement, preview, context.stack(), origin(context)))
+                .map(poll -> RoundScopes.scoped(context, poll));
     }
 
-    /** An author's rejection must not be recorded, because an author could not end it. */
     private static Origin origin(ChangeContext context) {
         List<String> barred = Objects.requireNonNullElse(context.change().getStatus().plan.barred, List.of());
         return new Origin(
@@ -48,35 +36,5 @@ final class PublishedRounds {
                         .filter(person -> barred.contains(person.name()))
                         .flatMap(person -> person.emails().stream())
                         .collect(Collectors.toSet()));
-    }
-
-    static Optional<RoundContent> content(ChangeContext context, String preview, Quorum quorum) {
-        return ShownPlan.at(context.repository(), context.change(), preview)
-                .map(shown -> content(
-                        context,
-                        Optional.ofNullable(context.change().getStatus().branch).map(branch -> branch.sourceCommit),
-                        shown,
-                        quorum));
-    }
-
-    /** @param sourceCommit the pushed commit, if the edits are not inline */
-    static RoundContent content(ChangeContext context, Optional<String> sourceCommit, ShownPlan shown, Quorum quorum) {
-        ChangeSpec spec = context.change().getSpec();
-        String edits = sourceCommit.orElseGet(() -> spec.source.files == null
-                ? context.uid()
-                : spec.source.files.stream()
-                        .map(file -> file.path + " "
-                                + digest(file.content + "\0" + file.contentBase64)
-                                        .hex())
-                        .sorted()
-                        .collect(Collectors.joining("\n")));
-        return new RoundContent(
-                digest(edits + "\n" + spec.replace + spec.targets + spec.refresh),
-                Sha256.parse(shown.digest()),
-                quorum.required());
-    }
-
-    private static Sha256 digest(String text) {
-        return Sha256.of(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -13,12 +13,10 @@ import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.PreviewCheck;
-import dev.holdpoint.core.ledger.DecisionLog;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.PlanApproved;
-import dev.holdpoint.core.ledger.Proven;
-import dev.holdpoint.core.ledger.Rejection;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
+import dev.holdpoint.core.ledger.RevisionChain;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.git.Refs;
@@ -28,7 +26,6 @@ import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.SplitRules;
-import dev.holdpoint.reconcile.pullrequest.ShownPlan;
 import dev.holdpoint.review.derive.Preview;
 import dev.holdpoint.review.derive.RoundLock;
 import dev.holdpoint.review.derive.RoundSources;
@@ -41,8 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Compares the published preview with the caller's own derivation, and counts the votes. The attestor and the apply pod
@@ -51,16 +47,15 @@ import java.util.stream.Stream;
 public final class RoundJudge {
     private final CommitSignatures signatures;
 
-    private final BiPredicate<InfrastructureChange, VoteContext> revises;
+    private final Function<InfrastructureChange, RevisionChain> chains;
 
     /** For an apply pod, which reads no change but its own. */
     public RoundJudge(CommitSignatures signatures) {
-        this(signatures, (change, round) -> false);
+        this(signatures, EarlierRevisions::own);
     }
 
-    /** @param revises whether a round belongs to an earlier revision of a change */
-    public RoundJudge(CommitSignatures signatures, BiPredicate<InfrastructureChange, VoteContext> revises) {
-        this.revises = revises;
+    public RoundJudge(CommitSignatures signatures, Function<InfrastructureChange, RevisionChain> chains) {
+        this.chains = chains;
         this.signatures = signatures;
     }
 
@@ -125,13 +120,18 @@ public final class RoundJudge {
             List<SignedTag> tags,
             VoteCount votes,
             List<ReviewWitnessed> reviews,
-            KeptApprovals kept) {
-        /** All that the attestor must append to the ledger before the count is final. */
+            KeptApprovals kept,
+            RoundRejections rejections) {
+        /** All that the attestor must append to the ledger before the count is final. A lift rests on recorded decisions only. */
         public List<Fact> unrecorded(Recorded recorded) {
             List<Fact> facts = new ArrayList<>(votes.toRecord(poll, tags, recorded));
             facts.addAll(reviews);
             facts.addAll(kept.unrecorded());
-            return facts;
+            return facts.isEmpty() ? List.copyOf(rejections.due()) : facts;
+        }
+
+        Counted with(KeptApprovals earlier, RoundRejections standing) {
+            return new Counted(poll, tags, votes, reviews, earlier, standing);
         }
     }
 
@@ -160,17 +160,13 @@ public final class RoundJudge {
             Instant now) {
         InfrastructurePlan plan = sources.plan();
         VoteContext poll = new VoteContext(
-                preview.template(),
-                standing.head(),
-                context.stack(),
-                new Origin(context.change().getSpec().requester, standing.emails()),
-                EarlierRounds.basis(context, standing, sources, preview),
-                Optional.of(PublishedRounds.content(
-                        context,
-                        standing.sourceCommit(),
-                        ShownPlan.of(
-                                preview.derived().planJson(), preview.derived().review()),
-                        preview.derived().quorum())));
+                        preview.template(),
+                        standing.head(),
+                        context.stack(),
+                        new Origin(context.change().getSpec().requester, standing.emails()),
+                        EarlierRounds.basis(context, standing, sources, preview))
+                .with(RoundScopes.of(
+                        context, standing.sourceCommit(), preview.derived().quorum()));
         String prefix = preview.template().tagPrefix();
         demandAllRead(context.refs(), prefix);
         List<SignedTag> tags = context.repository().tags(context.refs(), prefix);
@@ -187,30 +183,21 @@ public final class RoundJudge {
                         : KeptApprovals.NONE;
         kept = kept.and(new LateRejections(context, earlier, now).before(plan.getSpec().round));
         Quorum quorum = preview.derived().quorum();
-        List<Rejection> rejections = decisions(context, kept.unrecorded()).rejections(poll, quorum.required());
+        RoundRejections rejections =
+                RoundRejections.of(context, poll, chain(context), reviews.answers(context, poll), now);
         Recorded recorded = context.history()
                 .recorded(context.uid(), plan.getSpec().round)
-                .alsoRejectedBy(rejections.stream()
-                        .filter(Rejection::blocks)
-                        .map(Rejection::person)
-                        .toList());
-        Optional<AutoApproval> cover = rejections.isEmpty()
-                        && !reviews.requestsChanges(context.settings().roster())
-                ? cover(context, preview, facts, now)
-                : Optional.empty();
-        return counted(context, poll, tags, reviews, kept, new VoteCount.Standing(facts, recorded, quorum, cover), now);
+                .alsoRejectedBy(rejections.blockers())
+                .alsoRejectedBy(kept.rejecters());
+        Optional<AutoApproval> cover =
+                rejections.named().isEmpty() ? cover(context, preview, facts, now) : Optional.empty();
+        return counted(context, poll, tags, reviews, kept, new VoteCount.Standing(facts, recorded, quorum, cover), now)
+                .with(kept, rejections);
     }
 
-    /** The recorded decisions on a change and its earlier revisions, followed by these. */
-    public DecisionLog decisions(ChangeContext context, List<Fact> unrecorded) {
-        Stream<Fact> recorded = context.history().proven().stream()
-                .filter(entry -> entry.poll()
-                        .filter(poll -> poll.template().subject().uid().equals(context.uid())
-                                || revises.test(context.change(), poll))
-                        .isPresent())
-                .map(Proven::fact);
-        return new DecisionLog(
-                context.uid(), Stream.concat(recorded, unrecorded.stream()).toList());
+    /** The changes that share their rejections with this one. */
+    public RevisionChain chain(ChangeContext context) {
+        return chains.apply(context.change());
     }
 
     private static Counted counted(
@@ -223,7 +210,7 @@ public final class RoundJudge {
             Instant now) {
         List<ReviewVerifier.Result> verified = reviews.verify(context, poll, standing.facts(), now);
         VoteCount votes = VoteCount.of(poll, context.settings().roster(), tags, verified, kept.votes(), standing, now);
-        return new Counted(poll, tags, votes, reviews.unrecorded(context, poll, verified), kept);
+        return new Counted(poll, tags, votes, reviews.unrecorded(context, poll, verified), kept, RoundRejections.NONE);
     }
 
     /**
@@ -232,22 +219,15 @@ public final class RoundJudge {
      */
     public Counted late(
             ChangeContext context, PlanApproved approved, RoundReviews reviews, EarlierRounds earlier, Instant now) {
-        VoteContext poll = approved.poll(origin(context, approved.template()))
-                .with(PublishedRounds.content(
-                        context,
-                        approved.previewCommit(),
-                        context.settings().toApply(approved.template().tier())));
+        VoteContext poll = RoundScopes.scoped(context, approved.poll(origin(context, approved.template())));
         Counted own = asNamed(context, poll, reviews, approved.ballot().quorum(), now);
         KeptApprovals kept = approved.ballot().kept().isEmpty()
                 ? KeptApprovals.NONE
                 : earlier.unrecorded(context, poll, reviews, now);
-        return new Counted(
-                poll,
-                own.tags(),
-                own.votes(),
-                own.reviews(),
+        return own.with(
                 kept.and(new LateRejections(context, earlier, now)
-                        .before(poll.template().round())));
+                        .before(poll.template().round())),
+                RoundRejections.of(context, poll, chain(context), reviews.answers(context, poll), now));
     }
 
     /** Verifies a round's own votes against the facts that its statement names. */

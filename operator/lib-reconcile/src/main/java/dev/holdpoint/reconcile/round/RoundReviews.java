@@ -2,14 +2,16 @@ package dev.holdpoint.reconcile.round;
 
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.approval.ReviewAnswers;
 import dev.holdpoint.core.approval.ReviewVerifier;
-import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.RoundFacts;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteStep;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Instant;
@@ -17,6 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,8 +31,17 @@ import java.util.stream.Collectors;
  * @param latest each account's latest review
  * @param published when the round's plan was published
  * @param isLive whether they were read from the forge, so that a missing one was deleted or replaced there
+ * @param unrejected by account, when it last commented {@code /holdpoint unreject}
  */
-public record RoundReviews(List<ForgeReview> latest, Instant published, boolean isLive) {
+public record RoundReviews(
+        List<ForgeReview> latest, Instant published, boolean isLive, Map<ForgeAccount, Instant> unrejected) {
+    public RoundReviews(List<ForgeReview> latest, Instant published, boolean isLive) {
+        this(latest, published, isLive, Map.of());
+    }
+
+    public RoundReviews with(Map<ForgeAccount, Instant> comments) {
+        return new RoundReviews(latest, published, isLive, comments);
+    }
 
     /** From all reviews of the pull request, as the forge lists them now. */
     public static RoundReviews live(List<ForgeReview> all, InfrastructurePlan plan) {
@@ -69,6 +81,7 @@ public record RoundReviews(List<ForgeReview> latest, Instant published, boolean 
             boolean meanwhile = !review.submitted().isBefore(planned)
                     && next.map(review.submitted()::isBefore).orElse(true);
             if (entries.isEmpty()
+                    && review.decision() == Decision.APPROVE
                     && (review.commit().equals(earlier.previewCommit()) || (meanwhile && isTooLate(review, current)))) {
                 given.add(review.with(earlier.previewCommit(), review.dismissed()));
             }
@@ -76,15 +89,10 @@ public record RoundReviews(List<ForgeReview> latest, Instant published, boolean 
         return new RoundReviews(given, planned, true);
     }
 
-    /**
-     * An approval must be of a head that is bound to the current round, and so has shown no other effects. A rejection of any head
-     * stops approvals from being kept; one of the current head counts in the current round.
-     */
+    /** The approval must be of a head that is bound to the current round, and so has shown no other effects. */
     private boolean isTooLate(ForgeReview review, VoteContext current) {
-        boolean bound = review.commit().equals(current.previewCommit());
-        return review.decision() == Decision.APPROVE
-                ? bound && review.submitted().isBefore(published)
-                : !bound;
+        return review.commit().equals(current.previewCommit())
+                && review.submitted().isBefore(published);
     }
 
     /** The ledger's standing entries for a review, in any round of the change. */
@@ -100,13 +108,31 @@ public record RoundReviews(List<ForgeReview> latest, Instant published, boolean 
         return Instant.parse(plan.getMetadata().getCreationTimestamp()).truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Whether a person's latest review is a rejection of any commit. One that came just as a revision did is in no round. */
-    boolean requestsChanges(Roster roster) {
-        return isLive
-                && latest.stream()
-                        .anyMatch(review -> review.decision() == Decision.REJECT
-                                && !review.dismissed()
-                                && roster.holderOf(review.account()).isPresent());
+    ReviewAnswers answers(ChangeContext context, VoteContext poll) {
+        ReviewVerifier verifier = new ReviewVerifier(poll, context.settings().roster(), published);
+        return context.settings().countsReviews()
+                ? new ReviewAnswers(
+                        latest.stream().filter(verifier::approvesPlan).toList(), unrejected)
+                : ReviewAnswers.NONE;
+    }
+
+    /**
+     * Each account's latest review, if it is a rejection that belongs to the change's round, as one of this preview. Its commit does not
+     * matter, and neither does a dismissal, which others can cause.
+     */
+    public static List<ForgeReview> rejections(
+            ChangeContext context, List<ForgeReview> submitted, int round, String preview) {
+        return ForgeReview.latest(submitted).stream()
+                .filter(review -> review.decision() == Decision.REJECT
+                        && new Rejections(context.history().proven())
+                                .belongsTo(
+                                        review,
+                                        context.uid(),
+                                        round,
+                                        context.stack(),
+                                        RoundScopes.revision(context.change())))
+                .map(review -> review.with(preview, false))
+                .toList();
     }
 
     /** Verifies each review; there are none unless the signed stack opts in. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.watch;
 
+import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.LedgerFolder;
 import dev.holdpoint.ports.Stalled;
@@ -57,12 +58,14 @@ final class LedgerMoves {
     /** Returns false for an entry that may concern any change. */
     private static boolean note(Entry entry, Set<String> names) {
         return switch (entry.kind()) {
-            case SETTINGS, TAKEOVER, CHECKPOINT, PAUSE, RESUME -> false;
+            case SETTINGS, TAKEOVER, CHECKPOINT, PAUSE, RESUME, LIFTED -> false;
             // It names an order, no change; who waits for it is being applied and looks again every moment.
             case INTENT -> true;
             case VOTE, REVIEW, REFUSED, APPROVED, APPLIED, FAILED, ENDED, STOP, KILL -> {
                 names.add(entry.field("Change"));
-                yield !entry.field("Change").isEmpty();
+                // A rejection also concerns the other stacks of its pull request, and changes of the same resources.
+                yield !entry.field("Change").isEmpty()
+                        && !entry.field("Decision").equals(Decision.REJECT.word());
             }
         };
     }

@@ -243,7 +243,10 @@ public record GroupText(String marker, int followUp, String commit, List<Section
                 + sections.size() + (sections.size() == 1 ? " stack" : " stacks") + " at " + commit + "\n"
                 + UncoveredStacks.of(
                                 stacks.stream().map(StackSections.Stack::change).toList())
-                        .warning() + distinct(stacks, it -> it.state().branchRules()) + "\n"
+                        .warning()
+                + RejectionText.paragraphs(
+                        stacks.stream().map(StackSections.Stack::change).toList())
+                + distinct(stacks, it -> it.state().branchRules()) + "\n"
                 + new StackTable(sections).markdown(limit * 2 / 3) + next();
         String setup = distinct(stacks, it -> it.review().setup());
         String shared = MarkdownCut.fit(

@@ -4,7 +4,11 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.approval.PlannedResources;
+import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.EffectCounts;
 import dev.holdpoint.core.plan.OutputChange;
 import dev.holdpoint.core.plan.PlannedAction;
@@ -17,7 +21,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -32,6 +39,9 @@ public final class PlanSummary {
     private static final String REFUSED_BY = "refusedBy";
 
     private static final JsonFactory JSON = new JsonFactory();
+
+    private static final ObjectMapper TREES = new ObjectMapper();
+    private static final Set<String> UNCHANGED = Set.of(Effect.NOOP.word(), Effect.READ.word(), Effect.OPEN.word());
 
     private PlanSummary() {}
 
@@ -133,6 +143,25 @@ public final class PlanSummary {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** The resources that a {@code plan.json} acts on, also under their addresses before a move. */
+    public static PlannedResources resources(byte[] document) {
+        Map<String, String> changes = new HashMap<>();
+        try {
+            for (JsonNode change : TREES.readTree(document).path("changes")) {
+                boolean moved = change.has("previousAddress");
+                if (moved || !UNCHANGED.contains(change.path("effect").asText())) {
+                    String shown = change.path("effect") + " " + change.path("attributes");
+                    changes.put(change.path("address").asText(), shown);
+                    changes.put(
+                            change.path(moved ? "previousAddress" : "address").asText(), shown);
+                }
+            }
+        } catch (IOException e) {
+            return PlannedResources.ANY;
+        }
+        return PlannedResources.of(changes);
     }
 
     private static void change(JsonGenerator json, ClassifiedChange one, ReviewModel model) throws IOException {

@@ -17,6 +17,7 @@ public final class PullRequestNotices {
             | `/holdpoint allow COMMIT` | Allows the new capabilities of that commit to run in a plan. |
             | `/holdpoint why` | Says what the change is waiting for. |
             | `/holdpoint cancel` | Withdraws the change. `/holdpoint withdraw` does the same. |
+            | `/holdpoint unreject` | Withdraws your own "Request changes". |
             | `/holdpoint stop` | Interrupts the apply, as one Ctrl-C does. |
             | `/holdpoint help` | Shows this table. |
             """;
@@ -81,6 +82,23 @@ public final class PullRequestNotices {
         return marker(stack) + "**" + summary + "** · stack " + MarkdownText.code(stack)
                 + "\n\nHoldpoint cannot push to this branch, so the plan is in [pull request " + number + "](" + url
                 + "). Review it there: approvals here do not count.\n";
+    }
+
+    /** The reply to {@code unreject}, which the attestor carries out. */
+    public static String unrejected() {
+        return "Your earlier **Request changes** on this pull request is withdrawn as soon as it has a plan to approve. A signed rejection needs `holdpoint withdraw`.\n";
+    }
+
+    /** @param running the changes whose applies have not ended */
+    public static String tooLate(String person, List<String> running) {
+        return "The rejection by " + MarkdownText.code(person)
+                + " came after the apply had been released, so it did not prevent it. It blocks any further plan of this pull request.\n\n"
+                + (running.isEmpty()
+                        ? "The apply has ended, so `holdpoint stop` has nothing to interrupt. To undo it, revert its edits in a new change.\n"
+                        : "To interrupt the apply, comment `/holdpoint stop`, or run:\n\n"
+                                + MarkdownText.fenced(running.stream()
+                                        .map(change -> "holdpoint stop " + change)
+                                        .collect(Collectors.joining("\n"))));
     }
 
     /** The reply to a review that counts for no plan. */

@@ -113,6 +113,7 @@ public final class PullRequestText {
         String top = marker()
                 + firstLine(fullReview, review.isPresent() && !state.hasEnded())
                 + UncoveredStacks.of(List.of(change)).warning()
+                + RejectionText.paragraphs(List.of(change))
                 + state.branchRules()
                 + state.details()
                 + (status.phase == Phase.Drafted ? howToMarkReady() : "");

@@ -1,47 +1,138 @@
 package dev.holdpoint.review.text;
 
-import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.RejectionStatus;
+import dev.holdpoint.core.approval.PlannedResources;
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.change.ChangeIds;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes the rejections that have not ended. */
+/** Describes the rejections that concern a change, and the ways past them. */
 public final class RejectionText {
+    private static final int MOST_NAMED = 5;
+    private static final int LONGEST_ADDRESS = 100;
+
     private RejectionText() {}
 
-    /** @param code marks a name */
-    public static String earlier(RejectionStatus rejection, UnaryOperator<String> code) {
-        return code.apply(rejection.person) + " rejected "
-                + (rejection.change == null
-                        ? "round " + rejection.round
-                        : "the earlier revision " + code.apply(rejection.change))
-                + (rejection.blocks ? ", which had the same edits or effects" : ", which had other effects");
+    /**
+     * Who rejected what.
+     *
+     * @param code marks a name
+     */
+    public static String what(RejectionStatus rejection, UnaryOperator<String> code) {
+        String what;
+        if (isSet(rejection.separate)) {
+            what = (rejection.pullRequest == null
+                            ? "the change " + code.apply(rejection.change)
+                            : "pull request " + rejection.pullRequest)
+                    + ", which acted on the same resources";
+        } else if (isSet(rejection.revised)) {
+            what = "an earlier revision";
+        } else {
+            what = rejection.pullRequest == null ? "this change" : "this pull request";
+        }
+        return code.apply(rejection.person) + " rejected " + what;
     }
 
-    /** For a comment; empty or starting with an empty line. */
-    static String paragraphs(ChangeStatus status) {
-        return Stream.ofNullable(status.rejections)
-                .flatMap(List::stream)
-                .map(it -> "\n" + sentences(it, status) + "\n")
-                .distinct()
+    /** The value of {@code status.rejections[].difference}. */
+    public static String difference(PlannedResources.Difference difference) {
+        String parts = Stream.of(
+                        part("also acts on ", difference.added(), ""),
+                        part("changes ", difference.changed(), " differently"),
+                        part("no longer acts on ", difference.dropped(), ""))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining("; "));
+        return parts.isEmpty() ? "shows the same changes" : parts;
+    }
+
+    private static Optional<String> part(String before, List<String> addresses, String after) {
+        int more = addresses.size() - MOST_NAMED;
+        return Optional.of(addresses)
+                .filter(it -> !it.isEmpty())
+                .map(it -> before
+                        + it.stream()
+                                .limit(MOST_NAMED)
+                                .map(address -> Excerpt.marked(address, LONGEST_ADDRESS))
+                                .collect(Collectors.joining(", "))
+                        + (more > 0 ? " and " + more + " more" : "")
+                        + after);
+    }
+
+    /** For the top of a comment; empty or starting with an empty line. */
+    static String paragraphs(List<InfrastructureChange> changes) {
+        Map<String, Set<String>> differences = new LinkedHashMap<>();
+        for (InfrastructureChange change : changes) {
+            for (RejectionStatus rejection : shown(change)) {
+                Set<String> lines =
+                        differences.computeIfAbsent(sentences(rejection, change), any -> new LinkedHashSet<>());
+                if (rejection.difference != null && lines.size() < MOST_NAMED) {
+                    lines.add((changes.size() > 1 ? rejection.stack + ": " : "") + "the plan " + rejection.difference);
+                }
+            }
+        }
+        return differences.entrySet().stream()
+                .map(it -> "\n" + it.getKey() + "\n"
+                        + (it.getValue().isEmpty()
+                                ? ""
+                                : "\nCompared with the rejected plan:\n\n"
+                                        + MarkdownText.fenced(String.join("\n", it.getValue()))))
                 .collect(Collectors.joining());
     }
 
-    private static String sentences(RejectionStatus rejection, ChangeStatus status) {
-        if (!rejection.blocks) {
-            return earlier(rejection, MarkdownText::code)
-                    + ". Check that their objection is met; no rule approves this plan automatically.";
+    /** An overruling stays on record after the change has ended. */
+    private static List<RejectionStatus> shown(InfrastructureChange change) {
+        ChangeProgress progress = ChangeProgress.of(change);
+        return Stream.ofNullable(change.getStatus())
+                .map(status -> status.rejections)
+                .filter(Objects::nonNull)
+                .flatMap(List::stream)
+                .filter(it -> !progress.hasEnded() || !it.blocks)
+                .toList();
+    }
+
+    private static String sentences(RejectionStatus rejection, InfrastructureChange change) {
+        String what = "**" + what(rejection, MarkdownText::code);
+        if (rejection.overruledBy != null) {
+            return what + ", and was overruled by " + MarkdownText.code(rejection.overruledBy) + ".**";
         }
-        boolean own = rejection.change == null && rejection.round.equals(status.round);
-        return (own
-                        ? MarkdownText.code(rejection.person) + " rejected this plan"
-                        : earlier(rejection, MarkdownText::code))
-                + ". The rejection lasts until they "
-                + (rejection.signed
-                        ? "run `holdpoint approve` or `holdpoint withdraw`"
-                        : "approve or run `holdpoint withdraw`")
-                + ", or the change is revised to have other effects.";
+        if (!rejection.blocks) {
+            return what + (isSet(rejection.leftRoster) ? ", and has left the roster" : "")
+                    + ".** Check that the objection is met. It does not block this plan, but no rule approves it automatically.";
+        }
+        String name = Optional.ofNullable(change.getStatus().pullRequest)
+                .map(pull -> pull.number)
+                .map(String::valueOf)
+                .orElseGet(() -> ChangeIds.of(change).toString());
+        return what + ".** Nothing is applied until they approve this revision"
+                + (rejection.signed ? " with `holdpoint approve`" : "") + ", or withdraw the rejection with "
+                + MarkdownText.code(rejection.signed ? "holdpoint withdraw " + name : "/holdpoint unreject") + "."
+                + overruling(rejection, change);
+    }
+
+    private static String overruling(RejectionStatus rejection, InfrastructureChange change) {
+        if (rejection.toOverrule == null) {
+            return "";
+        }
+        return rejection.mayOverrule >= rejection.toOverrule
+                ? " To overrule them, " + rejection.toOverrule + " other people must approve from now on."
+                : " Too few people are on the roster to overrule them. To go ahead without them, "
+                        + (change.getSpec().source.pullRequest == null
+                                        || change.getSpec().source.pullRequest.parent != null
+                                ? "open a separate change with `holdpoint propose --new`"
+                                : "close this pull request and open another from the same branch")
+                        + "; its review will name this rejection.";
+    }
+
+    private static boolean isSet(Boolean flag) {
+        return Boolean.TRUE.equals(flag);
     }
 }

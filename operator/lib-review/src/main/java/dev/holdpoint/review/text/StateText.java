@@ -78,18 +78,13 @@ record StateText(ChangeStatus status) {
             return quotedMessage();
         }
         return switch (status.phase) {
-            case Pending, Open, Planning -> queued() + blocked() + RejectionText.paragraphs(status);
+            case Pending, Open, Planning -> queued() + blocked();
             case Applying -> blocked();
             case AwaitingApproval, Approved ->
-                (needsApprovals()
-                                ? (status.outdatedSince == null ? blocked() : outdated())
-                                        + RejectionText.paragraphs(status)
-                                : waiting())
-                        + uncounted();
+                (needsApprovals() ? (status.outdatedSince == null ? blocked() : outdated()) : waiting()) + uncounted();
             case Refused, Reviewed, Drafted, Merged -> "";
             case Applied -> progress().needsMerge() ? notMerged() : "";
-            case Rejected ->
-                (status.rejections == null ? quotedMessage() : RejectionText.paragraphs(status)) + ignored();
+            case Rejected -> (status.rejections == null ? quotedMessage() : "") + ignored();
             case Withdrawn, Superseded, Expired -> quotedMessage();
             case Failed -> quotedMessage() + orphans();
         };

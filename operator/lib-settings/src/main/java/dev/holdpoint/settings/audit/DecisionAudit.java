@@ -5,6 +5,7 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.approval.Carryover;
+import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.Recorded;
@@ -19,6 +20,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
+import dev.holdpoint.core.ledger.Decided;
 import dev.holdpoint.core.ledger.DecisionLog;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
@@ -28,6 +30,8 @@ import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.RejectionLifted;
+import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.VoteRecorded;
@@ -62,6 +66,7 @@ public final class DecisionAudit {
     private final Map<Round, VoteContext> polls = new HashMap<>();
     private final Map<String, List<Fact>> decisions = new HashMap<>();
     private List<Proven> before = List.of();
+    private boolean hasRejection;
 
     private record Round(String changeUid, int round) {
         static Round of(ApprovalStatement template) {
@@ -128,10 +133,10 @@ public final class DecisionAudit {
     private Optional<String> objection(Proven proven, long number) {
         Optional<Roster> roster = settings.rosterAt(number);
         Instant time = proven.entry().time();
-        proven.poll()
-                .ifPresent(poll -> decisions
-                        .computeIfAbsent(poll.template().subject().uid(), any -> new ArrayList<>())
-                        .add(proven.fact()));
+        hasRejection |= proven.fact() instanceof Decided it && it.decision() == Decision.REJECT;
+        proven.changeUid()
+                .ifPresent(uid ->
+                        decisions.computeIfAbsent(uid, any -> new ArrayList<>()).add(proven.fact()));
         return switch (proven.fact()) {
             case VoteRecorded vote -> {
                 polls.put(Round.of(vote.poll().template()), vote.poll());
@@ -149,7 +154,10 @@ public final class DecisionAudit {
                 roster.isEmpty()
                         ? Optional.of("no roster was in force")
                         : approval(approved, roster.get(), time)
-                                .or(() -> RecoveryAudit.problem(before, approved, time));
+                                .or(() -> RecoveryAudit.problem(before, approved, time))
+                                .or(() -> ignoredRejections(approved, roster.get()));
+            case RejectionLifted lift ->
+                roster.isEmpty() ? Optional.of("no roster was in force") : withdrawal(lift, roster.get(), time);
             case Intervention it ->
                 roster.isEmpty() ? Optional.of("no roster was in force") : it.problem(roster.get(), time);
             case SettingsRecorded it -> Optional.empty();
@@ -159,6 +167,21 @@ public final class DecisionAudit {
             case LedgerGap it -> Optional.empty();
             case Checkpoint it -> Optional.empty();
         };
+    }
+
+    private Optional<String> ignoredRejections(PlanApproved order, Roster roster) {
+        return Optional.of(hasRejection ? new Rejections(before).ignoredBy(order, roster) : Set.<String>of())
+                .filter(people -> !people.isEmpty())
+                .map(people -> "its pull request was rejected by " + String.join(", ", people));
+    }
+
+    /** The chain has checked every lift that rests on other entries. */
+    private Optional<String> withdrawal(RejectionLifted lift, Roster roster, Instant time) {
+        return lift.request()
+                .filter(tag -> new Rejections(before)
+                        .withdrawnBy(tag, roster, time).stream()
+                                .noneMatch(it -> it.fields().equals(lift.fields())))
+                .map(any -> "its tag is no withdrawal of that rejection by " + lift.person());
     }
 
     private Optional<String> review(ReviewWitnessed seen, Roster roster, Instant time) {
@@ -315,7 +338,6 @@ public final class DecisionAudit {
         return sound;
     }
 
-    /** The chain itself refuses an order while a rejection of an earlier round applies. */
     private Recorded recorded(Round round) {
         return new DecisionLog(round.changeUid(), decisions.getOrDefault(round.changeUid(), List.of()))
                 .recorded(round.round());

@@ -112,11 +112,12 @@ record ConclusionFlow(PullRequestSnapshot seen, Replies<PullRequestStep> steps, 
         Replies.Sequence<PullRequestStep> comment = steps.take(new Comment(note));
         boolean source = seen.kind() instanceof Source;
         if (seen.change().isAppliedInFull()) {
-            return comment.takeIf(
-                    source
-                            ? seen.pull().state() == PullState.MERGED
-                            : seen.pull().hasEdits().get(),
-                    Action.SET_APPLIED);
+            return comment.take(Action.ANSWER_LATE_REVIEWS)
+                    .takeIf(
+                            source
+                                    ? seen.pull().state() == PullState.MERGED
+                                    : seen.pull().hasEdits().get(),
+                            Action.SET_APPLIED);
         }
         return comment.takeIf(
                 !source

@@ -203,9 +203,10 @@ public final class PullRequestFlow {
         return steps.takeIf(change.awaitsUpdate(), Action.UPDATE_BRANCH)
                 .take(Action.SET_STATUS)
                 .takeIf(
-                        change.phase() == FlowPhase.AWAITING_APPROVAL
+                        (change.phase() == FlowPhase.AWAITING_APPROVAL || change.phase() == FlowPhase.REJECTED)
                                 && seen.planned().get(),
                         Action.REQUEST_REVIEWS)
+                .takeIf(change.phase() == FlowPhase.APPLYING, Action.ANSWER_LATE_REVIEWS)
                 .take(Action.READ_FEEDBACK)
                 .then(() -> answer(change.awaitsUpdate() ? Wait.LATER : Wait.IDLE));
     }

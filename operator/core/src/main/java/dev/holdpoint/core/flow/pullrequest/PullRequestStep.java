@@ -23,6 +23,8 @@ public sealed interface PullRequestStep {
         /** Turn the status green. */
         SET_APPLIED,
         REQUEST_REVIEWS,
+        /** Reply to each "Request changes" that came after the apply pod was released. */
+        ANSWER_LATE_REVIEWS,
         ANSWER_COMMANDS,
         /** Copy people's remarks into the status. */
         READ_FEEDBACK,

@@ -1,0 +1,3 @@
+resource "terraform_data" "api" {
+  input = { replicas = 1 }
+}
