@@ -147,7 +147,7 @@ public final class ChangeStatus {
     public Integer countedRound;
 
     @Size(max = 32)
-    @JsonPropertyDescription("Rejections of this and earlier rounds or revisions that have not ended.")
+    @JsonPropertyDescription("Rejections of this pull request, and of separate changes of the same resources.")
     public List<RejectionStatus> rejections;
 
     @JsonPropertyDescription("Set once the change has its approvals, also while it is planned again.")

@@ -2,7 +2,6 @@ package dev.holdpoint.cli.ledger;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.ApprovalStatement;
-import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.VoteContext;
@@ -21,6 +20,7 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.RejectionLifted;
+import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
 import dev.holdpoint.core.ledger.VoteRecorded;
@@ -228,11 +228,16 @@ final class Waiting {
         Optional<PlanApproved> approved = facts(PlanApproved.class).stream()
                 .filter(it -> it.template().equals(template))
                 .findFirst();
-        boolean rejected = votes(round, now);
+        votes(round, now);
+        Set<String> rejecters = ledger.settings()
+                .rosterAt(Long.MAX_VALUE)
+                .map(roster -> new Rejections(ledger.history().proven()).blocking(template, roster))
+                .orElse(Set.of());
         if (approved.isPresent()) {
             ordered(approved.get());
-        } else if (rejected) {
-            unsatisfied("the round was rejected: correct the change, or let more people overrule it");
+        } else if (!rejecters.isEmpty()) {
+            unsatisfied("the round was rejected by " + String.join(", ", rejecters)
+                    + ": they must approve it or withdraw, or more people must overrule them");
             next = "requester";
         } else if (!now.isBefore(template.expires())) {
             unsatisfied("the round expired at " + template.expires());
@@ -291,22 +296,21 @@ final class Waiting {
                 .replaceAll("\\p{Cntrl}", " ");
     }
 
-    /** @return whether somebody rejected the round */
-    private boolean votes(Round round, Instant now) {
+    private void votes(Round round, Instant now) {
         Set<Sha256> recorded = new HashSet<>();
-        boolean rejected = false;
+
         for (Proven proven : ledger.history().proven()) {
             if (proven.fact() instanceof VoteRecorded vote
                     && vote.poll().template().equals(round.template())) {
                 recorded.add(vote.digest());
-                rejected |= vote.decision() == Decision.REJECT;
+
                 satisfied(vote.person() + ": " + vote.decision().word() + ", recorded as entry "
                         + proven.entry().number());
             }
         }
         for (ReviewWitnessed seen : ledger.history()
                 .reviews(round.template().subject().uid(), round.template().round())) {
-            rejected |= seen.review().decision() == Decision.REJECT;
+
             satisfied(seen.person() + ": " + seen.review().decision().word() + ", by review of pull request "
                     + seen.review().pullRequest());
         }
@@ -316,7 +320,6 @@ final class Waiting {
                 unrecorded(tag, round, roster, now);
             }
         }
-        return rejected;
     }
 
     private void unrecorded(SignedTag tag, Round round, Optional<Roster> roster, Instant now) {

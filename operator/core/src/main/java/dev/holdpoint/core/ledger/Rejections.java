@@ -75,13 +75,16 @@ public final class Rejections {
     }
 
     Optional<Long> pullRequest(VoteContext round) {
-        ApprovalStatement.Subject subject = round.template().subject();
         return round.scope()
                 .map(RoundScope::pullRequest)
-                .orElseGet(() -> Optional.of(NAMED_AFTER_PULL_REQUEST.matcher(subject.name()))
-                        .filter(Matcher::lookingAt)
-                        .map(name -> Long.valueOf(name.group(1)))
-                        .or(() -> Optional.ofNullable(pullRequests.get(subject.uid()))));
+                .orElseGet(() -> pullRequest(round.template().subject()));
+    }
+
+    private Optional<Long> pullRequest(ApprovalStatement.Subject change) {
+        return Optional.of(NAMED_AFTER_PULL_REQUEST.matcher(change.name()))
+                .filter(Matcher::lookingAt)
+                .map(name -> Long.valueOf(name.group(1)))
+                .or(() -> Optional.ofNullable(pullRequests.get(change.uid())));
     }
 
     List<Proven> entries() {
@@ -216,14 +219,31 @@ public final class Rejections {
 
     /** The people who rejected an order's change or pull request, and whose rejection was never lifted. Earlier releases allowed that. */
     public Set<String> ignoredBy(PlanApproved order, Roster roster) {
-        RevisionChain chain = new RevisionChain(
-                order.template().subject().uid(),
-                Set.of(),
-                pullRequest(order).map(Set::of).orElse(Set.of()),
-                Set.of());
-        return standing(chain).stream()
-                .filter(it ->
-                        it.poll().scope().isPresent() && liftsOf(it).findAny().isEmpty())
+        return onRoster(
+                standing(RevisionChain.of(order.template().subject().uid(), pullRequest(order))).stream()
+                        .filter(it -> it.poll().scope().isPresent()
+                                && liftsOf(it).findAny().isEmpty()),
+                roster);
+    }
+
+    /** The people whose rejection blocks a round, as far as the ledger alone tells. It knows a round's revision from its first vote on. */
+    public Set<String> blocking(ApprovalStatement round, Roster roster) {
+        Optional<RoundScope> scope = entries.stream()
+                .flatMap(entry -> entry.poll().stream())
+                .filter(poll -> poll.template().equals(round))
+                .flatMap(poll -> poll.scope().stream())
+                .findFirst();
+        RevisionChain chain = RevisionChain.of(
+                round.subject().uid(), scope.flatMap(RoundScope::pullRequest).or(() -> pullRequest(round.subject())));
+        return onRoster(
+                standing(chain).stream()
+                        .filter(it -> scope.map(known -> !isLifted(it, known.revision()))
+                                .orElseGet(() -> liftsOf(it).findAny().isEmpty())),
+                roster);
+    }
+
+    private static Set<String> onRoster(Stream<RecordedDecision> rejections, Roster roster) {
+        return rejections
                 .map(RecordedDecision::person)
                 .filter(person -> roster.person(person).isPresent())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -277,12 +297,7 @@ public final class Rejections {
                         .findFirst())
                 .filter(last -> WithdrawalRequest.signer(tag, roster, now).equals(Optional.of(last.person())))
                 .stream()
-                .flatMap(last -> standing(new RevisionChain(
-                                last.uid(),
-                                Set.of(),
-                                pullRequest(last.poll()).map(Set::of).orElse(Set.of()),
-                                Set.of()))
-                        .stream()
+                .flatMap(last -> standing(RevisionChain.of(last.uid(), pullRequest(last.poll()))).stream()
                         .filter(it -> it.person().equals(last.person()) && it.index() <= last.index()))
                 .map(it -> RejectionLifts.entry(it, new RejectionLifted.Cause.Withdrawn(Optional.of(tag))))
                 .toList();

@@ -18,6 +18,10 @@ public record RevisionChain(String uid, Set<String> changes, Set<Long> pullReque
         stacks = Set.copyOf(stacks);
     }
 
+    static RevisionChain of(String uid, Optional<Long> pullRequest) {
+        return new RevisionChain(uid, Set.of(), pullRequest.map(Set::of).orElse(Set.of()), Set.of());
+    }
+
     boolean includes(VoteContext round, Optional<Long> pullRequest) {
         ApprovalStatement.Subject subject = round.template().subject();
         return subject.uid().equals(uid)
