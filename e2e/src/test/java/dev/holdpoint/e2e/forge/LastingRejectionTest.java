@@ -284,6 +284,34 @@ class LastingRejectionTest extends OnBusyStacks {
     }
 
     @Test
+    void a_rejection_of_a_refused_revision_follows_it_to_another_pull_request_past_an_idle_approval() throws Exception {
+        DayProposal first = add("app", 0, null);
+        awaitCounted(first);
+        number = pull(first);
+        DayProposal broken = proposal(agent, 0, "", file("app"));
+        create(broken, spec -> {
+            spec.source = inline("resource {");
+            spec.source.files.getFirst().path = file("app");
+            spec.supersedes = first.name;
+        });
+        stacks.workUntil(
+                "the refusal",
+                () -> status(broken).phase == Phase.Refused
+                        && status(broken).pullRequest != null
+                        && status(broken).pullRequest.number != null);
+        review("ben", REQUEST_CHANGES);
+        review("ben", APPROVE);
+        hosted.closePullRequest("dora", number);
+        stacks.workUntil("the end", () -> status(broken).phase == Phase.Withdrawn);
+
+        DayProposal again = add("app", 0, broken.name);
+        awaitCounted(again);
+        settle();
+        assertThat(pull(again)).isNotEqualTo(number);
+        assertThat(status(again).phase).isEqualTo(Phase.Rejected);
+    }
+
+    @Test
     void a_last_second_rejection_stops_the_apply_and_its_retry() throws Exception {
         DayProposal proposal = add("app", 0, null);
         awaitCounted(proposal);
@@ -352,7 +380,7 @@ class LastingRejectionTest extends OnBusyStacks {
         stacks.workUntil("the end", () -> status(closed).phase == Phase.Withdrawn);
 
         DayProposal again = add("app", 0, null);
-        DayProposal unrelated = add("app", 3, null);
+        DayProposal unrelated = add("dns", 0, null);
         awaitCounted(again, unrelated);
         settle();
         assertThat(status(again).phase).isEqualTo(Phase.AwaitingApproval);

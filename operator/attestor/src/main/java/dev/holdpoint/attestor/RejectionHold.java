@@ -8,6 +8,7 @@ import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.WaitReason;
+import dev.holdpoint.core.ledger.Decided;
 import dev.holdpoint.core.ledger.OrderReleases;
 import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.ports.change.ChangeObservation;
@@ -20,9 +21,7 @@ import dev.holdpoint.reconcile.round.RoundJudge;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -59,24 +58,36 @@ record RejectionHold(Changes changes, RoundJudge judge, ReviewReader reviews, Cl
 
     @Override
     public Optional<Outcome> beforeRelease(AttestorObservation seen) {
-        return check(seen);
+        Optional<Long> own = ChangeGroup.pullRequest(seen.change());
+        // The apply pod stops for a rejection of its own pull request, and knows no earlier revision beyond it.
+        return seen.votes().stream()
+                .flatMap(count -> count.rejections().named().stream())
+                .filter(it -> it.blocks()
+                        && !it.poll()
+                                .template()
+                                .subject()
+                                .uid()
+                                .equals(seen.change().getMetadata().getUid())
+                        && (own.isEmpty() || !it.pullRequest().equals(own)))
+                .findFirst()
+                .map(it -> Outcome.awaits(
+                        new Hold(
+                                "approved, and held back: " + it.person() + " rejected the earlier revision "
+                                        + it.poll().template().subject().id(),
+                                Actor.REQUESTER,
+                                WaitReason.REJECTION),
+                        clock.instant().plus(RECHECK)))
+                .or(() -> check(seen));
     }
 
     /** A change records a late tag only at its end, which for an applied stack waits for the others. */
-    private static Stream<String> signed(ChangeContext context, InfrastructureChange other) {
-        int rounds = isReleased(context, other) || other.getStatus() == null
-                ? 0
-                : Objects.requireNonNullElse(other.getStatus().round, 0);
-        return IntStream.rangeClosed(1, rounds)
-                .boxed()
-                .flatMap(round -> LateRejections.unrecorded(context.with(other), round).entrySet().stream())
-                .filter(it -> it.getValue().decision() == Decision.REJECT
-                        && context.settings()
-                                .roster()
-                                .person(it.getValue().person())
-                                .filter(person -> person.mayVoteOn(ChangeGroup.stack(other)))
-                                .isPresent())
-                .map(it -> "the rejection " + RefNames.shortName(it.getKey().ref()));
+    private Stream<String> signed(ChangeContext context, InfrastructureChange other) {
+        return isReleased(context, other) || other.getStatus() == null || other.getStatus().plan == null
+                ? Stream.empty()
+                : LateRejections.atEnd(context.with(other), List.of(), clock.instant()).stream()
+                        .flatMap(fact -> fact instanceof Decided it && it.decision() == Decision.REJECT
+                                ? Stream.of("the rejection by " + it.person())
+                                : Stream.empty());
     }
 
     /** A review counts only for the stacks that its reviewer may approve, which may not include this one. */

@@ -37,13 +37,12 @@ final class RejectionReport {
                 .toList();
     }
 
-    /** Names the rejections of other rounds, as the end of the change's message. */
+    /** Names the rejections of other revisions and changes, as the end of the change's message. */
     static String ofOtherRounds(AttestorObservation seen) {
         return BallotObserver.isGiven(seen.snapshot().ballot())
                 ? ""
                 : of(seen).stream()
-                        .filter(it ->
-                                it.change != null || it.round != seen.snapshot().round())
+                        .filter(it -> it.revised != null || !it.blocks)
                         .map(it -> "; " + RejectionText.what(it, text -> text))
                         .distinct()
                         .limit(NameList.FEW)

@@ -28,7 +28,7 @@ record ReviewBinding(ChangeContext context, Changes changes, Forge forge, Forge.
         return RoundReviews.live(
                         ForgeReview.latest(submitted).stream()
                                 .map(review -> rejections.stream()
-                                        .filter(review::isSameAs)
+                                        .filter(it -> it.account().equals(review.account()))
                                         .findFirst()
                                         .orElseGet(() -> approvesPlan(review, heads)
                                                 ? review.with(preview, review.dismissed())

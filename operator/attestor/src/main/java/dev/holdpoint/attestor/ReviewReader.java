@@ -18,22 +18,24 @@ import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.round.EarlierRevisions;
 import dev.holdpoint.reconcile.round.RoundReviews;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.reconcile.watch.ObservedForge;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads the reviews of a change's pull request with the attestor's own token. */
 final class ReviewReader {
     private final Forges forges;
     private final Changes changes;
+    private final EarlierRevisions revisions;
     private final ForgePoller poller;
 
     /** By UID, the changes whose pull request was updated since their reviews were read. */
@@ -52,6 +54,7 @@ final class ReviewReader {
             ForgeCheckpoints checkpoints) {
         this.forges = forges;
         this.changes = changes;
+        this.revisions = new EarlierRevisions(changes);
         this.poller = new ForgePoller(
                 change -> {
                     updated.put(change.getMetadata().getUid(), true);
@@ -117,7 +120,10 @@ final class ReviewReader {
         readings.forget(context.uid());
         try {
             Reading reading = read(context, plan);
-            if (reading.obstacle().isEmpty()) {
+            // Once such a rejection is recorded, the approval that follows it must be read.
+            if (reading.reviews().latest().stream().anyMatch(review -> isRecordedNext(context, review))) {
+                updated.put(context.uid(), true);
+            } else if (reading.obstacle().isEmpty()) {
                 readings.put(
                         context.uid(),
                         new Remembered(plan.getSpec().round, context.settings().digest(), reading));
@@ -130,6 +136,16 @@ final class ReviewReader {
             updated.put(context.uid(), true);
             return new Reading(RoundReviews.recorded(context, plan), Optional.of(e));
         }
+    }
+
+    private static boolean isRecordedNext(ChangeContext context, ForgeReview review) {
+        return review.decision() == Decision.REJECT
+                && context.settings()
+                        .roster()
+                        .holderOf(review.account())
+                        .filter(person -> person.mayVoteOn(context.stack()))
+                        .isPresent()
+                && RoundReviews.isUnseen(context, review);
     }
 
     /** The last reading, if polling has shown no update since. It spares the rate limit, and nothing may be decided on it. */
@@ -182,7 +198,9 @@ final class ReviewReader {
             }
             if (source.number == number) {
                 return new Reading(
-                        new ReviewBinding(context, changes, forge, origin).bind(reviews.get(), plan), Optional.empty());
+                        new ReviewBinding(context, changes, forge, origin)
+                                .bind(withEarlier(context, forge, number, reviews.get()), plan),
+                        Optional.empty());
             }
         }
         String head = Objects.requireNonNullElse(
@@ -193,16 +211,20 @@ final class ReviewReader {
             throw new Stalled("pull request " + number + " does not merge " + head + " into " + base
                     + ", so its reviews are not counted; change its target branch back, or withdraw the change");
         }
-        List<ForgeReview> submitted = new ArrayList<>(reviews.get());
-        if (source != null) {
-            // The plan is shown on another pull request, but a "no" counts on the author's too.
-            ForgeReview.latest(forge.reviews(source.number)).stream()
-                    .filter(it -> it.decision() == Decision.REJECT)
-                    .forEach(submitted::add);
-        }
+
         return new Reading(
-                new ReviewBinding(context, changes, forge, pull).bind(submitted, plan),
+                new ReviewBinding(context, changes, forge, pull)
+                        .bind(withEarlier(context, forge, number, reviews.get()), plan),
                 pull.state() == PullRequestState.Open ? Optional.empty() : Optional.of(ended(number)));
+    }
+
+    /** Adds the rejections that nobody has read on the chain's other pull requests: an author's own, and those of closed revisions. */
+    private List<ForgeReview> withEarlier(ChangeContext context, Forge forge, long number, List<ForgeReview> own) {
+        Stream<ForgeReview> earlier = revisions.of(context.change()).pullRequests().stream()
+                .filter(other -> other != number && context.settings().countsReviews())
+                .flatMap(other -> forge.reviews(other).stream())
+                .filter(review -> review.decision() == Decision.REJECT && RoundReviews.isUnseen(context, review));
+        return Stream.concat(own.stream(), earlier).toList();
     }
 
     /** The reviews of a change's pull request, not bound to any round; none unless they count. */

@@ -78,6 +78,18 @@ record RejectionReceipt(TagSigner signer, UserTerminal terminal, Duration timeou
         }
     }
 
+    /** Whether the person's decision on this preview would count. */
+    boolean mayDecide(String preview) {
+        return signer.remote()
+                .stackOf(preview)
+                .map(stack -> signer.remote()
+                        .roster()
+                        .flatMap(roster -> roster.person(signer.person()))
+                        .filter(person -> person.mayVoteOn(stack))
+                        .isPresent())
+                .orElse(true);
+    }
+
     private boolean isRecorded(History ledger, ApprovalStatement round) {
         return ledger.recorded(round.subject().uid(), round.round()).rejected().contains(signer.person());
     }

@@ -101,7 +101,8 @@ public final class VoteCommand extends CliCommand {
             throw noPlan;
         }
         if (decision.equals("withdraw")
-                && previews.values().stream().anyMatch(it -> !it.refusedBy().isEmpty())
+                && (previews.values().stream().anyMatch(it -> !it.refusedBy().isEmpty())
+                        || previews.values().stream().noneMatch(it -> receipt.mayDecide(it.head())))
                 && new RejectionWithdrawal(signer, receipt).of(changes)) {
             return Exit.DONE;
         }

@@ -169,6 +169,12 @@ public final class AttestFlow {
             return decision(new AttestStep.MarkRejected(), "rejected by " + denied.by(), Actor.REQUESTER)
                     .on(WaitReason.REJECTION);
         }
+        if (denied.lapsed()) {
+            return decision(
+                    new AttestStep.MarkOverruled(),
+                    "rejected by " + denied.by() + ", who left the roster; a new round begins",
+                    Actor.HOLDPOINT);
+        }
         return denied.overruledBy().isEmpty()
                 ? waits("rejected by " + denied.by(), Actor.REQUESTER).on(WaitReason.REJECTION)
                 : decision(

@@ -2,7 +2,9 @@ package dev.holdpoint.core.flow;
 
 import dev.holdpoint.core.ledger.Rejection;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -14,16 +16,26 @@ public sealed interface BallotView {
     /**
      * Somebody with a say rejected.
      *
-     * @param overruledBy empty unless every rejection is overruled
+     * @param overruledBy empty unless every rejection is overruled or has lapsed
+     * @param lapsed whether all who rejected have left the roster
      */
-    record Denied(String by, String overruledBy) implements BallotView {
+    record Denied(String by, String overruledBy, boolean lapsed) implements BallotView {
+        public Denied(String by, String overruledBy) {
+            this(by, overruledBy, false);
+        }
+
         /** @param people all whose rejection blocks, also those that the ledger lacks */
         public static Denied of(Collection<String> people, List<Rejection> rejections) {
             List<Rejection> blocking =
                     rejections.stream().filter(Rejection::blocks).toList();
+            Set<String> present = new HashSet<>(people);
+            rejections.stream()
+                    .filter(it -> it.effect() == Rejection.Effect.LEFT_ROSTER)
+                    .map(Rejection::person)
+                    .forEach(present::remove);
             boolean overruled =
                     blocking.stream().noneMatch(it -> it.overruledBy().isEmpty())
-                            && blocking.stream().map(Rejection::person).toList().containsAll(people);
+                            && blocking.stream().map(Rejection::person).toList().containsAll(present);
             return new Denied(
                     String.join(", ", new TreeSet<>(people)),
                     blocking.stream()
@@ -31,7 +43,8 @@ public sealed interface BallotView {
                             .flatMap(it -> it.overruledBy().stream())
                             .distinct()
                             .sorted()
-                            .collect(Collectors.joining(", ")));
+                            .collect(Collectors.joining(", ")),
+                    present.isEmpty());
         }
     }
 

@@ -2,6 +2,7 @@ package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.approval.RoundBasis;
 import dev.holdpoint.core.approval.RoundContent;
 import dev.holdpoint.core.approval.RoundScope;
 import dev.holdpoint.core.approval.TagOrder;
@@ -127,11 +128,16 @@ record RecordedDecision(
                 .orElseGet(() -> digest.equals(other.digest));
     }
 
-    /** An entry of an earlier release knows only its change. */
+    /** An entry of an earlier release knows only its change, whose branch can be pushed again. */
     boolean isOfRevision(VoteContext round) {
         return poll.scope()
                 .flatMap(own -> round.scope().map(it -> it.revision().equals(own.revision())))
-                .orElseGet(() -> uid().equals(round.template().subject().uid()));
+                .orElseGet(() -> poll.template().equals(round.template())
+                        || (uid().equals(round.template().subject().uid())
+                                && poll.basis().isPresent()
+                                && poll.basis()
+                                        .map(RoundBasis::sourceCommit)
+                                        .equals(round.basis().map(RoundBasis::sourceCommit))));
     }
 
     /** The approvals that its round needed; 0 if the entry is too old to say. */

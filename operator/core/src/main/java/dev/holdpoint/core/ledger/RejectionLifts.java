@@ -82,7 +82,19 @@ public final class RejectionLifts {
         return decisions.stream()
                 .anyMatch(it -> it.decision() == Decision.WITHDRAW
                         && it.replaces(rejection)
+                        && !takesBackApproval(it)
                         && (it.poll().stack().equals(rejection.poll().stack()) || !it.isOfRevision(rejection.poll())));
+    }
+
+    /** A person who takes back their approval of a correction still objects to what they rejected. */
+    private boolean takesBackApproval(RecordedDecision withdrawal) {
+        return decisions.reversed().stream()
+                .filter(it -> it.index() < withdrawal.index()
+                        && it.person().equals(withdrawal.person())
+                        && it.uid().equals(withdrawal.uid()))
+                .findFirst()
+                .filter(RecordedDecision::approves)
+                .isPresent();
     }
 
     private boolean isApproved(RecordedDecision rejection) {

@@ -18,6 +18,7 @@ import dev.holdpoint.core.approval.RoundContent;
 import dev.holdpoint.core.approval.RoundScope;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.VoteContext;
+import dev.holdpoint.core.flow.BallotView;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,6 +141,14 @@ class RejectionsTest {
     }
 
     @Test
+    void taking_back_the_approval_of_a_correction_leaves_the_rejection() {
+        sign(round("v1", "app", 1, 1), "ben", REJECT);
+        sign(round("v2", "app", 1, 1), "ben", APPROVE);
+        sign(round("v2", "app", 1, 1), "ben", WITHDRAW);
+        assertThat(of(round("v3", "app", 1, 1))).containsExactly("ben BLOCKS");
+    }
+
+    @Test
     void approving_another_stack_lifts_a_rejection_only_once_the_rejected_stack_is_gone() {
         sign(round("v1", "app", 1, 1), "ben", REJECT);
         sign(round("v1", "dns", 1, 1), "ben", APPROVE);
@@ -217,6 +226,18 @@ class RejectionsTest {
         sign(round("v1", "app", 1, 1), "erin", REJECT);
         roster = Rosters.of("ada", "ben");
         assertThat(of(round("v1", "app", 2, 1))).containsExactly("erin LEFT_ROSTER");
+        VoteContext own = round("v1", "app", 1, 1);
+        assertThat(BallotView.Denied.of(
+                                Set.of("erin"),
+                                rejections()
+                                        .concerning(
+                                                own,
+                                                RevisionChain.of("", Optional.of(12L)),
+                                                () -> PlannedResources.NONE,
+                                                roster,
+                                                now))
+                        .lapsed())
+                .isTrue();
     }
 
     @Test

@@ -93,7 +93,7 @@ public record LateRejections(ChangeContext context, IntFunction<Optional<VoteCon
     }
 
     /** A round's tags that may be rejections or withdrawals, and that the ledger lacks. */
-    public static Map<SignedTag, Dissent> unrecorded(ChangeContext context, int round) {
+    static Map<SignedTag, Dissent> unrecorded(ChangeContext context, int round) {
         Map<SignedTag, Dissent> found = new LinkedHashMap<>();
         for (SignedTag tag : context.repository().tags(context.refs(), RefNames.voteTags(context.id(), round))) {
             if (!context.history().recorded(context.uid(), round).votes().contains(Sha256.of(tag.raw()))) {

@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +25,8 @@ final class PublishedRounds {
                 .file(preview, context.id().folder() + "APPROVE.txt")
                 .flatMap(text -> ApprovalStatement.parse(text).ok())
                 .filter(statement -> statement.subject().uid().equals(context.uid()))
-                .map(statement -> new VoteContext(statement, preview, context.stack(), origin(context)))
+                .map(statement ->
+                        new VoteContext(statement, preview, ChangeGroup.stack(context.change()), origin(context)))
                 .map(poll -> RoundScopes.scoped(context, poll));
     }
 

@@ -117,22 +117,32 @@ public record RoundReviews(
     }
 
     /**
-     * Each account's latest review, if it is a rejection that belongs to the change's round, as one of this preview. Its commit does not
-     * matter, and neither does a dismissal, which others can cause.
+     * Each account's latest rejection, if it belongs to the change's round, as one of this preview. Its commit does not matter, and neither
+     * does a dismissal, which others can cause. One that an approval follows is included until the ledger has either, because that
+     * approval lifts it for one revision at most.
      */
     public static List<ForgeReview> rejections(
             ChangeContext context, List<ForgeReview> submitted, int round, String preview) {
-        return ForgeReview.latest(submitted).stream()
-                .filter(review -> review.decision() == Decision.REJECT
-                        && new Rejections(context.history().proven())
-                                .belongsTo(
-                                        review,
-                                        context.uid(),
-                                        round,
-                                        context.stack(),
-                                        RoundScopes.revision(context.change())))
+        List<ForgeReview> latest = ForgeReview.latest(submitted);
+        return ForgeReview.latest(submitted.stream()
+                        .filter(review -> review.decision() == Decision.REJECT)
+                        .toList())
+                .stream()
+                .filter(review -> latest.contains(review) || isUnseen(context, review))
+                .filter(review -> new Rejections(context.history().proven())
+                        .belongsTo(
+                                review, context.uid(), round, context.stack(), RoundScopes.revision(context.change())))
                 .map(review -> review.with(preview, false))
                 .toList();
+    }
+
+    /** Whether the ledger has neither this review nor a later one of its account on its pull request. */
+    public static boolean isUnseen(ChangeContext context, ForgeReview review) {
+        return context.history().proven().stream()
+                .noneMatch(entry -> entry.fact() instanceof ReviewWitnessed seen
+                        && seen.review().account().equals(review.account())
+                        && seen.review().pullRequest() == review.pullRequest()
+                        && !review.isAfter(seen.review()));
     }
 
     /** Verifies each review; there are none unless the signed stack opts in. */
