@@ -1351,7 +1351,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               rejections:
-                description: Rejections of this and earlier rounds or revisions that have not ended.
+                description: "Rejections of this pull request, and of separate changes of the same resources."
                 items:
                   properties:
                     blocks:

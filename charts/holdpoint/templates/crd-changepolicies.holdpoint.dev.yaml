@@ -61,6 +61,14 @@ spec:
                       maxItems: 16
                       type: array
                       x-kubernetes-list-type: atomic
+                    routine:
+                      description: "Paths of attributes whose update keeps the data, with everything below them. Silences only the finding guarded-update."
+                      items:
+                        maxLength: 128
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: atomic
                     type:
                       description: Resource type.
                       maxLength: 128

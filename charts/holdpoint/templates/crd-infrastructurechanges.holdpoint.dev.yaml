@@ -1353,27 +1353,57 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               rejections:
-                description: Rejections of this and earlier rounds or revisions that have not ended.
+                description: "Rejections of this pull request, and of separate changes of the same resources."
                 items:
                   properties:
                     blocks:
-                      description: False if the edits and effects are other ones now. It then only prevents auto-approval.
+                      description: "False if it is only named, and prevents auto-approval."
                       type: boolean
                     change:
-                      description: The earlier revision that was rejected; absent for this change.
+                      description: The other change that was rejected; absent for this change.
                       maxLength: 253
+                      type: string
+                    difference:
+                      description: How the current plan differs from the rejected one.
+                      maxLength: 2000
+                      type: string
+                    leftRoster:
+                      description: True if the person is no longer on the roster.
+                      type: boolean
+                    mayOverrule:
+                      description: How many people on the roster could take part in that.
+                      type: integer
+                    overruledBy:
+                      description: "The people who overruled it for this revision, separated by commas."
+                      maxLength: 2048
                       type: string
                     person:
                       description: Name of the person on the roster.
                       maxLength: 63
                       type: string
+                    pullRequest:
+                      description: The number of the pull request that was rejected.
+                      type: integer
+                    revised:
+                      description: True if the rejected plan was of other edits than the current one.
+                      type: boolean
                     round:
                       description: The round that was rejected.
                       minimum: 1.0
                       type: integer
+                    separate:
+                      description: True if it is of a separate change that acted on the same resources.
+                      type: boolean
                     signed:
                       description: "True for a signed tag, which only another signed tag ends."
                       type: boolean
+                    stack:
+                      description: The stack whose plan was rejected.
+                      maxLength: 253
+                      type: string
+                    toOverrule:
+                      description: How many people must approve after the rejection to overrule it.
+                      type: integer
                   type: object
                 maxItems: 32
                 type: array
