@@ -227,6 +227,7 @@ public final class Proposer {
                             + ", so edits that are already merged may be proposed again: " + Sentences.visible(why)));
         }
         WorkingTree.Edits edits = tree.since(from);
+        new AppliedProposals(tree, cluster, namespace, origin.remote(), origin.base()).demandNoneTakenBack();
         Set<String> edited = edits.operations().keySet();
         if (edited.isEmpty()
                 && stackName != null

@@ -27,6 +27,9 @@ final class WorkingTree {
     private static final java.util.regex.Pattern CONFIGURATION = java.util.regex.Pattern.compile(
             ".*\\.(tf|tofu|tf\\.json|tofu\\.json|tftpl|cdk-template\\.json)|(.*/)?terragrunt\\.hcl");
 
+    /** Ends the key of a branch's changes that a later proposal has followed. */
+    private static final String EARLIER = ".earlier";
+
     private final Path root;
     private final GitWork git;
 
@@ -128,7 +131,7 @@ final class WorkingTree {
 
     /** Whether a commit follows another, with these files unchanged. */
     boolean isUnchanged(String from, String to, List<String> paths) {
-        return git.succeeds("merge-base", "--is-ancestor", "--end-of-options", from, to)
+        return contains(to, from)
                 && Collections.disjoint(
                         paths, words(git.run("diff", "--name-only", "--no-renames", "-z", from, to, "--")));
     }
@@ -142,7 +145,7 @@ final class WorkingTree {
                 : Optional.empty();
     }
 
-    private boolean isSameIn(String commit, String path) {
+    boolean isSameIn(String commit, String path) {
         GitWork.Result stored = git.attempt("rev-parse", "--verify", "--quiet", commit + ":" + path);
         return stored.exit() == 0
                 ? Files.isRegularFile(root.resolve(path), LinkOption.NOFOLLOW_LINKS)
@@ -167,6 +170,45 @@ final class WorkingTree {
         return git.bytes("cat-file", "blob", git.value("hash-object", "-w", "--", path));
     }
 
+    /** The same; empty if there is no such regular file. */
+    Optional<byte[]> find(String path) {
+        return Files.isRegularFile(root.resolve(path), LinkOption.NOFOLLOW_LINKS)
+                ? Optional.of(content(path, Long.MAX_VALUE))
+                : Optional.empty();
+    }
+
+    /** False also if the checkout lacks one of the two. */
+    boolean contains(String revision, String commit) {
+        return git.succeeds("merge-base", "--is-ancestor", "--end-of-options", commit, revision);
+    }
+
+    /** Git's merge of three texts; empty if they conflict or are binary. */
+    Optional<byte[]> mergeText(byte[] ancestor, byte[] ours, byte[] theirs) {
+        try {
+            Path folder = Files.createTempDirectory("holdpoint-merge");
+            List<Path> files =
+                    Stream.of("ours", "ancestor", "theirs").map(folder::resolve).toList();
+            try {
+                Path result = Files.write(files.get(0), ours);
+                return git.succeeds(
+                                "merge-file",
+                                "-q",
+                                result.toString(),
+                                Files.write(files.get(1), ancestor).toString(),
+                                Files.write(files.get(2), theirs).toString())
+                        ? Optional.of(Files.readAllBytes(result))
+                        : Optional.empty();
+            } finally {
+                for (Path file : files) {
+                    Files.deleteIfExists(file);
+                }
+                Files.delete(folder);
+            }
+        } catch (IOException e) {
+            throw UserError.unavailable("cannot use the temporary folder: " + e.getMessage());
+        }
+    }
+
     /** The change that was last proposed for this stack from the current branch. */
     Optional<String> proposed(String stack) {
         return Optional.of(git.attempt("config", "--local", "--get", key(stack))
@@ -176,11 +218,35 @@ final class WorkingTree {
     }
 
     void remember(String stack, String change) {
+        proposed(stack)
+                .filter(earlier -> !earlier.equals(change))
+                .ifPresent(earlier -> git.run("config", "--local", "--add", section() + EARLIER, earlier));
         git.run("config", "--local", key(stack), change);
     }
 
+    /** The changes that were proposed from the current branch, for any stack, and are not forgotten. */
+    List<String> allProposed() {
+        String section = section();
+        return words(git.attempt("config", "--local", "-z", "--get-regexp", "^holdpoint[.]")
+                        .output())
+                .stream()
+                .filter(entry -> entry.startsWith(section))
+                .map(entry -> entry.substring(entry.indexOf('\n') + 1))
+                .distinct()
+                .toList();
+    }
+
+    /** A stack's last change stays, because the next proposal may revise it. */
+    void forget(String change) {
+        git.attempt("config", "--local", "--unset-all", section() + EARLIER, "^" + change.replace(".", "[.]") + "$");
+    }
+
     private String key(String stack) {
-        return "holdpoint." + git.value("rev-parse", "--abbrev-ref", "HEAD") + ":" + stack + ".change";
+        return section() + stack + ".change";
+    }
+
+    private String section() {
+        return "holdpoint." + git.value("rev-parse", "--abbrev-ref", "HEAD") + ":";
     }
 
     private static List<String> words(String separated) {

@@ -38,6 +38,8 @@ final class IntakeObserver {
     /** Empty if there is nothing to plan. */
     final LazyFact<Optional<PullRequestPlanner>> planner = new LazyFact<>(this::readPlanner);
 
+    final LazyFact<Optional<TakenBackEdits>> takenBack = new LazyFact<>(() -> TakenBackEdits.of(subject.get()));
+
     final LazyFact<SettingsPullRequest> settings;
 
     private final ChangeContext context;
@@ -161,10 +163,10 @@ final class IntakeObserver {
     }
 
     private IntakeSubject readSubject() {
-        Optional<ChangeGroup> last = parts.sources()
-                .last(context, discussion.pull().number())
-                .map(it -> ChangeGroup.of(it, parts.changes()));
-        return new IntakeSubject(parts, discussion, source(), last, failed, isSplit());
+        List<InfrastructureChange> all =
+                parts.sources().all(context, discussion.pull().number());
+        Optional<ChangeGroup> last = all.reversed().stream().findFirst().map(it -> ChangeGroup.of(it, parts.changes()));
+        return new IntakeSubject(parts, discussion, source(), all, last, failed, isSplit());
     }
 
     private String source() {
@@ -202,6 +204,9 @@ final class IntakeObserver {
                     why + ". Remove the large file from the branch's whole history, and push the branch again.");
         }
         if (!isSplit() && edited.get().isPresent()) {
+            if (takenBack.get().isPresent()) {
+                return new Edits.TakenBack();
+            }
             if (origin instanceof Origin.SettingsDraft || editsSettings(discussion)) {
                 return settings.get().view();
             }

@@ -47,8 +47,10 @@ record IntakePerformer(PullRequestDependencies parts, IntakeObserver seen) {
             }
             case IntakeStep.ShowSettings show ->
                 seen.subject.get().notice(seen.settings.get().comment(show));
-            case IntakeStep.CreateChanges(var byCommand) ->
+            case IntakeStep.CreateChanges(var byCommand) -> {
+                TakenBackEdits.resolve(seen.subject.get());
                 planner().plan(seen.commands.get().options().filter(any -> byCommand));
+            }
             case IntakeStep.Withdraw(var reason) ->
                 seen.subject.get().changes().forEach(change -> parts.writer().withdraw(change, reason));
             case IntakeStep.RejectPlan(var problem) -> parts.commands().rejectPlan(seen.commands.get(), problem);
@@ -74,6 +76,8 @@ record IntakePerformer(PullRequestDependencies parts, IntakeObserver seen) {
         Forge.PullRequest pull = seen.discussion.pull();
         switch (action) {
             case COMMENT_ON_ROOTS -> seen.edited.get().orElseThrow().roots().comment();
+            case EXPLAIN_TAKEN_BACK ->
+                seen.subject.get().notice(seen.takenBack.get().orElseThrow().notice());
             case ANSWER_COMMANDS -> parts.commands().answer(seen.commands.get());
             case REQUEST_REVIEWS -> parts.reviewers().requestFromSigners(context, seen.discussion.forge(), pull);
             case COMPLETE_GROUP -> planner().createMissing();

@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * One ordinary pull request at one moment.
  *
  * @param source the head without the neutral commits on top
+ * @param all its changes, oldest first
  * @param group its newest change, with those that are planned together with it
  * @param failed the change that opened it, if it is Holdpoint's own
  * @param split whether it belongs to the context's change, which is split into one change per stack
@@ -31,6 +32,7 @@ record IntakeSubject(
         PullRequestDependencies parts,
         Discussion discussion,
         String source,
+        List<InfrastructureChange> all,
         Optional<ChangeGroup> group,
         Optional<InfrastructureChange> failed,
         boolean split) {

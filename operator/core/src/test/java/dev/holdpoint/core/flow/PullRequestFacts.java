@@ -108,6 +108,7 @@ record PullRequestFacts(Map<String, String> facts) {
                         lazyText("limit"),
                         lazyText("forbidden"));
             case "unreadable" -> new Edits.Unreadable("unrelated");
+            case "takenback" -> new Edits.TakenBack();
             case "other" -> new Edits.OtherStack("dns");
             case "settings" ->
                 new Edits.Settings(

@@ -6,6 +6,7 @@ import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.AskedEdit;
+import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.core.change.EditScope;
@@ -186,8 +187,13 @@ public final class ChangeBuilder {
                     "the edits were made on commit " + fork + ", which is not on the base branch.",
                     "Rebase your checkout on " + target.branch() + ", and " + Requested.PROPOSAL.planAgain() + ".")));
         }
+        // A revision can come too late to keep the change that it supersedes from being applied.
+        Optional<AppliedMerge> earlier = Optional.ofNullable(change.getSpec().supersedes)
+                .map(name -> new ChangeId(change.getMetadata().getNamespace(), name))
+                .flatMap(id -> AppliedMerge.of(repository, id.toString(), fork, target.base()));
         SortedMap<String, Integer> since = repository.touched(fork, target.base());
-        if (since.size() <= Repository.MAX_TOUCHED
+        if (earlier.isEmpty()
+                && since.size() <= Repository.MAX_TOUCHED
                 && files.stream().noneMatch(file -> ThreeWayMerge.meets(since, file.path))) {
             return inline(files, withModules(target, intended(files)));
         }
@@ -196,12 +202,13 @@ public final class ChangeBuilder {
         if (!made.findings().isEmpty()) {
             return made;
         }
-        ThreeWayMerge merge = ThreeWayMerge.from(
-                        repository,
-                        MergeRule.of(change),
-                        fork,
-                        target.base(),
-                        repository.write(draft(change, then, made)))
+        String source = repository.write(draft(change, then, made));
+        List<EditFinding> takenBack =
+                earlier.map(it -> it.findings(source, target.base())).orElse(List.of());
+        if (!takenBack.isEmpty()) {
+            return Edits.refused(takenBack);
+        }
+        ThreeWayMerge merge = ThreeWayMerge.from(repository, MergeRule.of(change), fork, target.base(), source)
                 .orElseThrow();
         List<EditFinding> findings =
                 new ArrayList<>(new MergeConflicts(merge, fork, target).findings(Requested.PROPOSAL));

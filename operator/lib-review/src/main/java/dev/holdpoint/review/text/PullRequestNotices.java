@@ -22,6 +22,11 @@ public final class PullRequestNotices {
             | `/holdpoint help` | Shows this table. |
             """;
 
+    /** The first line of the comment on applied edits that a pull request takes back. */
+    public static final String TAKEN_BACK = "<!-- holdpoint:taken-back -->\n";
+
+    private static final int MAX_FILES = 20;
+
     private PullRequestNotices() {}
 
     /** The first line of the one comment that a stack has on an ordinary pull request. */
@@ -75,6 +80,27 @@ public final class PullRequestNotices {
     /** @param problem may quote names from the repository */
     public static String notPlanned(String problem) {
         return marker("") + "**Not planned**\n\n" + MarkdownText.fenced(problem);
+    }
+
+    /** @param commands lead to the plan of the removal; they run one after another until one fails */
+    public static String takenBack(List<String> files, String base, boolean fork, List<String> commands) {
+        return TAKEN_BACK + "**Not planned: this branch takes back applied edits**\n\n"
+                + "An earlier commit of this pull request was applied, and its edits were merged into "
+                + MarkdownText.code(base) + ". The branch has since removed or changed those edits in:\n\n"
+                + files.stream()
+                        .limit(MAX_FILES)
+                        .map(file -> "- " + MarkdownText.code(file) + "\n")
+                        .collect(Collectors.joining())
+                + (files.size() > MAX_FILES ? "- and " + (files.size() - MAX_FILES) + " more\n" : "")
+                + "\nThe branch lacks that merge, so Git would keep the applied edits or report a conflict. **Update branch** does not help: it brings them back. To plan the removal, run"
+                + (fork ? " this on your branch, with this repository as the remote `upstream`" : "") + ":\n\n"
+                + MarkdownText.fence("sh", MarkdownText.lines(String.join(" &&\n", commands)))
+                + "\nIf Git reports a conflict, resolve it, commit, and run the remaining lines. To keep the applied edits instead, close this pull request, or rebase it on "
+                + MarkdownText.code(base) + " without the removal.\n";
+    }
+
+    public static String takenBackResolved() {
+        return TAKEN_BACK + "An earlier commit took back applied edits and was not planned. That is resolved.\n";
     }
 
     /** For a source pull request whose plan is on a pull request of Holdpoint's own. */

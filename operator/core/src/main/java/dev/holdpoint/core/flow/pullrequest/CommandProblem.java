@@ -20,6 +20,8 @@ public enum CommandProblem {
     OTHER_COMMIT("This is not the pull request's current commit in full. Copy all 40 digits from Holdpoint's comment."),
     NO_CHANGE("This pull request has no change: Holdpoint has not planned any of its commits."),
     NO_STACK("This pull request edits no stack that plans pull requests, so there is nothing to plan."),
+    TAKEN_BACK(
+            "This branch takes back applied edits in a way that Git cannot see. Run the commands in Holdpoint's comment."),
     TOO_LATE(
             "The change cannot be withdrawn: its apply has started, or it has ended. An approver can interrupt a running apply with `/holdpoint stop`."),
     NOTHING_TO_STOP(

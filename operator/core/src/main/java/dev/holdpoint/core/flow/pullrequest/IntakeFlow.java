@@ -80,6 +80,7 @@ public final class IntakeFlow {
     private IntakeStep examine() {
         return switch (seen.edits().get()) {
             case Edits.Unreadable(var why) -> notPlanned(why);
+            case Edits.TakenBack takenBack -> unlessApplying(this::takenBack);
             case Edits.Stacks stacks -> unlessApplying(() -> plan(stacks));
             case Edits.OtherStack(var name) ->
                 nothingToPlan(Status.PENDING, "Edits the stack " + name + ", which does not plan pull requests");
@@ -106,6 +107,13 @@ public final class IntakeFlow {
                         ? steps.takeIf(latestIs(it -> it.grouped() && !it.sameCommit()), new Withdraw(Cause.NEW_COMMIT))
                                 .end(DONE)
                         : next.get());
+    }
+
+    private IntakeStep takenBack() {
+        return steps.take(new Withdraw(Cause.NEW_COMMIT))
+                .take(Action.EXPLAIN_TAKEN_BACK)
+                .takeIf(seen.command().get().isPresent(), new RejectPlan(CommandProblem.TAKEN_BACK))
+                .end(status(Status.FAILURE, "Takes back applied edits; see Holdpoint's comment"));
     }
 
     private IntakeStep nothingToPlan(Status status, String description) {

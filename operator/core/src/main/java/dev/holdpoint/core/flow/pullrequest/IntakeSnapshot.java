@@ -76,6 +76,9 @@ public record IntakeSnapshot(
                 LazyFact<Optional<String>> forbidden)
                 implements Edits {}
 
+        /** Edits that were applied and merged are taken back, which Git would ignore because the branch lacks their merge. */
+        record TakenBack() implements Edits {}
+
         /** A stack that does not plan pull requests. */
         record OtherStack(String name) implements Edits {}
 

@@ -7,6 +7,8 @@ public sealed interface IntakeStep {
         /** Say how to add, move or retire stacks, if root modules are added or removed. */
         COMMENT_ON_ROOTS,
         ANSWER_COMMANDS,
+        /** Name the applied edits that are taken back, and the commands that lead to the plan of their removal. */
+        EXPLAIN_TAKEN_BACK,
         /** Ask the settings signers for the reviews that the base branch requires. */
         REQUEST_REVIEWS,
         UPDATE_BRANCH,
