@@ -306,12 +306,12 @@ spec:
                     description: A state to import or restore. Set by `holdpoint state import` and `holdpoint state restore`.
                     properties:
                       digest:
-                        description: "SHA-256 of the state as UTF-8. Approvals are bound to this digest. For a restore, SHA-256 of the Secrets' bytes as they are stored."
+                        description: "SHA-256 of the state as UTF-8. Approvals are bound to this digest. For a former version or a candidate, SHA-256 of the Secrets' bytes as they are stored."
                         maxLength: 64
                         pattern: "^[0-9a-f]{64}$"
                         type: string
                       restore:
-                        description: "Makes the change a restore of a former version or a candidate, instead of an import. Set by `holdpoint state restore`."
+                        description: "Makes the change a restore of a former version, a candidate or an outside state, instead of an import. Set by `holdpoint state restore`."
                         properties:
                           candidate:
                             description: "ID of the candidate to adopt: a state that an apply could not store."
@@ -338,6 +338,9 @@ spec:
                             description: Serial of the former version to restore.
                             minimum: 0.0
                             type: integer
+                          skipPlan:
+                            description: "For a take-in, skips the plan of the base branch against the new state, and raises the tier to critical."
+                            type: boolean
                         type: object
                       secrets:
                         description: "Names of the Secrets in holdpoint-state that contain the state, in order."

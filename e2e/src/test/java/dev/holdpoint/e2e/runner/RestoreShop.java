@@ -11,11 +11,19 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PersonKey;
 import dev.holdpoint.api.PersonSpec;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
+import dev.holdpoint.api.TierName;
+import dev.holdpoint.api.TierRule;
+import dev.holdpoint.api.TouchNeed;
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.cli.state.StateRestoreCommand;
+import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.ports.run.RunApi.Assignment;
 import dev.holdpoint.ports.run.RunApi.Delivery;
 import dev.holdpoint.ports.run.RunKind;
@@ -27,27 +35,35 @@ import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /** The shop with a person who may request restores. Commands, operator, attestor, gate and engine are the real ones. */
-final class RestoreShop implements AutoCloseable {
+public final class RestoreShop implements AutoCloseable {
 
     private static final String PERSON = "mallory@shop.example";
 
     final ShopWorld world;
-    final ShopAtWork shop;
+    ShopAtWork shop;
     private final Path folder;
     private final Path kubeconfig;
     private byte[] rendered;
 
     RestoreShop(Path folder, String configuration) throws IOException {
+        this(folder, configuration, stack -> {});
+    }
+
+    RestoreShop(Path folder, String configuration, Consumer<StackSpec> adjust) throws IOException {
         this.folder = folder;
         world = new ShopWorld(Files.createDirectory(folder.resolve("world")));
         Files.writeString(world.clone.resolve("shop/main.tf"), configuration);
@@ -58,15 +74,46 @@ final class RestoreShop implements AutoCloseable {
                 .toList();
         InfrastructureStack stack = world.shop.stack(2);
         stack.getSpec().requesters = List.of(Shop.AGENT, PERSON);
+        adjust.accept(stack.getSpec());
         for (HasMetadata settings : List.of(roster, stack)) {
             world.git.append(world.shop.settings(settings, "ada", "ben"));
             settings.setMetadata(
                     world.kube.client().resource(settings).require().getMetadata());
             world.kube.client().resource(settings).update();
         }
+        world.signPolicy(policy -> {
+            TierRule critical = new TierRule();
+            critical.tier = TierName.Critical;
+            critical.touch = TouchNeed.NotRequired;
+            policy.tiers = List.of(critical);
+            policy.maintenance = true;
+        });
         shop = new ShopAtWork(world);
         kubeconfig = StateCli.on(world.kube, folder).kubeconfig();
         logIn(PERSON);
+        world.kube.client().resource(operator()).create();
+    }
+
+    /** Commands read the key for uploads from it. */
+    public static Deployment operator() {
+        return new DeploymentBuilder()
+                .withNewMetadata()
+                .withName("operator")
+                .withNamespace("holdpoint-system")
+                .endMetadata()
+                .withNewSpec()
+                .withNewTemplate()
+                .withNewSpec()
+                .addNewContainer()
+                .addNewEnv()
+                .withName(Installation.STATES_KEY)
+                .withValue("")
+                .endEnv()
+                .endContainer()
+                .endSpec()
+                .endTemplate()
+                .endSpec()
+                .build();
     }
 
     private PersonSpec person() {
@@ -136,7 +183,8 @@ final class RestoreShop implements AutoCloseable {
 
     Cli restore(String... arguments) {
         return Cli.run(
-                new StateRestoreCommand(),
+                new StateRestoreCommand(Cli.session(
+                        Map.of("AWS_ACCESS_KEY_ID", "none", "AWS_SECRET_ACCESS_KEY", "none"), Optional.empty())),
                 Stream.concat(
                                 Stream.of(
                                         Shop.STACK,
@@ -154,8 +202,14 @@ final class RestoreShop implements AutoCloseable {
     InfrastructureChange open(String... arguments) {
         Cli opened = restore(arguments);
         assertThat(opened.exit()).as(opened.output()).isZero();
-        assertThat(changes()).hasSize(1);
-        shop.follow(changes().getFirst());
+        List<InfrastructureChange> fresh =
+                changes().stream().filter(it -> it.getStatus() == null).toList();
+        assertThat(fresh).hasSize(1);
+        // The roles cache settings, and the played runs of all changes have the same names.
+        shop = new ShopAtWork(world);
+        world.runs.sights.clear();
+        world.runs.pods.clear();
+        shop.follow(fresh.getFirst());
         return shop.change();
     }
 
@@ -173,13 +227,13 @@ final class RestoreShop implements AutoCloseable {
     }
 
     /** Returns the apply pod's assignment. */
-    Assignment approve() {
+    Assignment approve(String... typed) {
         assertThat(status().phase).as(status().message).isEqualTo(Phase.AwaitingApproval);
         shop.render(this::render);
-        shop.vote("ada", 1, "approve");
+        shop.vote("ada", 1, "approve", List.of(typed));
         shop.attest();
         assertThat(status().phase).as("one approval is not enough").isEqualTo(Phase.AwaitingApproval);
-        shop.vote("ben", 1, "approve");
+        shop.vote("ben", 1, "approve", List.of(typed));
         shop.attest();
         shop.name(ShopAtWork.POD);
         return shop.assignment();
@@ -202,6 +256,32 @@ final class RestoreShop implements AutoCloseable {
 
     ApplyGate.Opening apply(Assignment assignment, StateStore store) {
         return gate(assignment, store).open(rendered);
+    }
+
+    /** Lets the gate store the state, verifies the ledger, and returns its last entry. */
+    ChangeEnded complete(Assignment order) {
+        assertThat(apply(order).toString()).contains("the state is stored");
+        shop.control();
+        shop.attest();
+        Processes.must(world.clone, "git", "fetch", "-q", "origin");
+        Cli verified = Cli.run(
+                new VerifyCommand(),
+                "--repo",
+                world.clone.toString(),
+                "--root",
+                world.shop.root().hex(),
+                "--head",
+                history().head().hex());
+        assertThat(verified.exit()).as(verified.output()).isZero();
+        return (ChangeEnded) history().proven().getLast().fact();
+    }
+
+    History history() {
+        return world.context(shop.change()).history();
+    }
+
+    void planInVain() {
+        shop.planInVain(given -> ShopEngine.run(folder, RunKind.PLAN, given, given.state(), Optional.empty()));
     }
 
     ChangeStatus status() {

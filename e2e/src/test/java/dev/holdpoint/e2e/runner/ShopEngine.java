@@ -11,11 +11,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Plays the shop's plan and render runs with the real engine. */
-final class ShopEngine {
+public final class ShopEngine {
     private ShopEngine() {}
 
     /** The shop's settings name an invented engine binary; the run gets the real one. */
-    static Delivery run(Path folder, RunKind kind, Assignment given, Optional<byte[]> from, Optional<byte[]> plan) {
+    public static Delivery run(
+            Path folder, RunKind kind, Assignment given, Optional<byte[]> from, Optional<byte[]> plan) {
         try {
             Assignment real = new Assignment(
                     given.engine(),
@@ -28,6 +29,7 @@ final class ShopEngine {
                     from,
                     plan,
                     given.limitSeconds());
+            real = real.with(real.inputs().withPlanFlags(given.inputs().planFlags()));
             try (PlayedPod pod =
                     new PlayedPod(Files.createTempDirectory(folder, "pod"), kind, real, new MemoryGate()).sidecar()) {
                 pod.wrapper();

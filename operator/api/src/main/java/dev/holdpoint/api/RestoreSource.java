@@ -39,6 +39,11 @@ public final class RestoreSource {
             + " Only that pull request may apply until it merges or an approver resumes the stack.")
     public Long pullRequest;
 
+    @JsonPropertyDescription(
+            "For a take-in, skips the plan of the base branch against the new state, and raises the tier"
+                    + " to critical.")
+    public Boolean skipPlan;
+
     /** Whether this is a take-in, also one that discards. */
     public boolean takesIn() {
         return object != null;
@@ -47,6 +52,16 @@ public final class RestoreSource {
     /** Whether this is a take-in that keeps the cluster's state. */
     public boolean discards() {
         return takesIn() && Boolean.TRUE.equals(discard);
+    }
+
+    /** Whether this is a take-in whose review has no plan. */
+    public boolean skipsPlan() {
+        return takesIn() && Boolean.TRUE.equals(skipPlan);
+    }
+
+    /** The serial that the restore stores. It is above both states, so that no reader of either sees a serial fall. */
+    public long nextSerial(long current) {
+        return Math.max(current, takesIn() && outsideSerial != null ? outsideSerial : 0) + 1;
     }
 
     /** Such as "serial 7" or "candidate ID". */

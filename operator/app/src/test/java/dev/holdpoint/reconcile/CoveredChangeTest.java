@@ -75,6 +75,14 @@ class CoveredChangeTest {
     }
 
     @Test
+    void the_rule_is_suspended_until_the_pull_request_of_a_take_in_is_merged() {
+        world.takeIn(12);
+        shop.attest();
+
+        assertThat(shop.change().getStatus().message).contains("waiting for approvals: 0 of 1");
+    }
+
+    @Test
     void whoever_says_no_in_time_is_heard() {
         shop.vote("ada", 1, "reject");
         shop.attest();

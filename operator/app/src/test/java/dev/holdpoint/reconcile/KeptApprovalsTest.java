@@ -114,6 +114,18 @@ class KeptApprovalsTest {
     }
 
     @Test
+    void nothing_is_kept_until_the_pull_request_of_a_take_in_is_merged() {
+        publish(policy -> {});
+        world.takeIn(12);
+        nextRound();
+        shop.vote("ada", 1, "approve");
+        shop.attest();
+        assertThat(shop.change().getStatus().approvals).isEqualTo("1/1");
+
+        assertThat(nextRound().approvals).isEqualTo("0/1");
+    }
+
+    @Test
     void without_the_option_people_are_asked_again() {
         approve(policy -> policy.keepApprovals = null);
 

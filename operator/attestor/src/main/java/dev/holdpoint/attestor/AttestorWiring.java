@@ -97,6 +97,7 @@ public final class AttestorWiring {
         List<ApplyHold> holds = new ArrayList<>();
         holds.add(new RejectionHold(changes, shared.judge(), reviews, ports.clock()));
         holds.add(new PauseHold(ports.clock()));
+        holds.add(new TakeInHold(reviews::observed, ports.clock()));
         holds.add(new OtherStacksHold(ports, new OrderPreviews(ports, shared)));
         holds.add(new ProviderHold(parts.forges(), ports.clock()));
         holds.add(new StagingHold(changes, ports.clock()));

@@ -49,9 +49,15 @@ final class EndEntries {
     }
 
     private static Optional<OutsideState> outside(ChangeContext context) {
-        return ChangeOperation.of(context.change()) instanceof ChangeOperation.Import(var state)
-                ? Optional.of(OutsideState.imported(Sha256.parse(state.digest)))
-                : Optional.empty();
+        return switch (ChangeOperation.of(context.change())) {
+            case ChangeOperation.Apply() -> Optional.empty();
+            case ChangeOperation.Import(var state) -> Optional.of(OutsideState.imported(Sha256.parse(state.digest)));
+            case ChangeOperation.Restore(var state, var from) ->
+                Optional.of(from)
+                        .filter(RestoreSource::takesIn)
+                        .map(it -> new OutsideState(
+                                Sha256.tryParse(it.object), it.discards(), Optional.ofNullable(it.pullRequest)));
+        };
     }
 
     private static ChangeSummary summary(ChangeContext context, ChangeStatus status) {

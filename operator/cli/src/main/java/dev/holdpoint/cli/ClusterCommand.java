@@ -8,6 +8,12 @@ public abstract class ClusterCommand extends CliCommand {
     @Mixin
     protected ClusterOptions options = new ClusterOptions();
 
+    protected ClusterCommand() {}
+
+    protected ClusterCommand(UserSession user) {
+        super(user);
+    }
+
     /** Refuses wrong arguments before the user is signed in. */
     protected void checkArguments() {}
 

@@ -262,6 +262,8 @@ final class ControllerRunApi implements RunApi {
         if (ChangeOperation.of(change).storesState()) {
             states.add(ports.stateStore().uploaded(change.getSpec().stacks.getFirst(), change.getSpec().source.state));
         }
+        // A discard of a missing object uploads nothing.
+        states.removeIf(state -> state.length == 0);
         parts.reports().note(pod, driver.redacted(delivery, states, secrets.get(pod.job())));
         return Receipt.STORED;
     }

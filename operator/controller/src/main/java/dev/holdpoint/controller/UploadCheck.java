@@ -45,7 +45,11 @@ final class UploadCheck {
     private static Objection objection(StateSource source, String why) {
         return source.restore == null
                 ? StateImports.objection(why, "Withdraw this change and run `holdpoint state import` again.")
-                : StateRestores.objection(why, "Withdraw this change, and choose a state from `holdpoint state list`.");
+                : StateRestores.objection(
+                        why,
+                        source.restore.takesIn()
+                                ? "Withdraw this change. Check that this is the stack's state and workspace, and run `holdpoint state restore` again; `--discard` keeps the cluster's state instead."
+                                : "Withdraw this change, and choose a state from `holdpoint state list`.");
     }
 
     private Optional<String> problem(ChangeContext context, StateSource upload) {
@@ -56,6 +60,13 @@ final class UploadCheck {
         byte[] state;
         try {
             state = StateImports.plannedState(context, stateStore).orElseThrow();
+            if (upload.restore != null
+                    && upload.restore.discards()
+                    && StateRestores.replaced(context, stateStore)
+                            .filter(outside -> rounds.managed(outside).isEmpty())
+                            .isPresent()) {
+                return Optional.of("the upload of the discarded state is neither empty nor a valid state");
+            }
         } catch (Stalled e) {
             return Optional.of(e.getMessage());
         }

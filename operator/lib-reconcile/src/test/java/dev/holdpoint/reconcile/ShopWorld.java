@@ -23,6 +23,9 @@ import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.OutsideState;
+import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
 import dev.holdpoint.git.ledger.GitLedgerReader;
@@ -302,6 +305,24 @@ public final class ShopWorld implements AutoCloseable {
     /** A stack remembers the newest entry of this. */
     public void hasSeen(String stack, History ledger) {
         ports.stateStore().noteLedger(ports.stateStore().find(stack).orElseThrow(), ledger.number(), ledger.head());
+    }
+
+    /** Records the stack's first order as a take-in that names this pull request. */
+    public void takeIn(long pullRequest) {
+        PlanApproved order = (PlanApproved) shop.approved(shop.template("take-in", "take-in", 1), 1);
+        git.append(
+                order,
+                new PodIntended(order.place(), "a-pod"),
+                new ChangeEnded(
+                        ChangeEnded.End.APPLIED,
+                        new ChangeEnded.Subject("agents/take-in", "take-in", 1),
+                        Optional.of(new ChangeEnded.Order(order.place(), order.plan())),
+                        Optional.empty(),
+                        Optional.empty(),
+                        "",
+                        Optional.of("the outside state"),
+                        Optional.empty(),
+                        Optional.of(new OutsideState(Optional.empty(), false, Optional.of(pullRequest)))));
     }
 
     /** The ledger says of another change, with this uid, that it was withdrawn. */

@@ -62,6 +62,7 @@ class WaitsOnEverySurfaceTest {
             Group         | AwaitingApproval | holdpoint |         | Approved, waiting for the apply | holdpoint wait a/b |
             OtherStack    | AwaitingApproval | requester |         | Approved, but held back | |
             Pause         | AwaitingApproval | platform  | command | Approved, applies are paused | holdpoint resume shop | ADMINISTRATOR
+            TakeIn        | AwaitingApproval | platform  | command | Approved, waiting for the pull request of a take-in | holdpoint resume shop | ADMINISTRATOR
             Window        | AwaitingApproval | holdpoint |         | Approved, waiting for an apply window | holdpoint wait a/b |
             Staging       | AwaitingApproval | requester |         | Approved, waiting for staging | holdpoint skip-staging a/b |
             BranchRules   | AwaitingApproval | holdpoint |         | Approved, waiting for the branch rules | holdpoint wait a/b |

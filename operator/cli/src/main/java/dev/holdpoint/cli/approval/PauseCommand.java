@@ -10,11 +10,16 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.PodIntended;
+import dev.holdpoint.core.ledger.TakeIns;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.settings.RecordedStack;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +30,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "After `pause`, no further apply starts until somebody runs `resume`. A running apply, plans and approvals go on. Anyone who may"
                     + " approve the stack can sign either. Needs a clone, but no cluster.",
+            "`resume STACK` also ends the wait for the pull request that a take-in named.",
             "Exit 0 when the ledger has the request; 2 for bad input; 4 when you may not ask; 5 when it is not recorded yet; 6 when the"
                     + " remote does not let you push."
         })
@@ -57,10 +63,13 @@ public final class PauseCommand extends CliCommand {
             throw UserError.badInput("this repository has no stack " + stack + "; it has "
                     + Excerpt.marked(String.join(", ", known), 1000));
         }
+        Map<String, Set<Long>> awaited = awaited(before, stacks);
         if (action == Action.RESUME
+                && (isAll() || awaited.isEmpty())
                 && stacks.stream()
                         .allMatch(it -> new Interventions(before).pause(it).isEmpty())) {
             terminal.say((isAll() ? "No stack is paused." : "The stack " + stack + " is not paused."));
+            sayAwaited(awaited);
             return Exit.DONE;
         }
         InterventionRequest request = new InterventionRequest(action, stack, before.head(), reason);
@@ -85,8 +94,31 @@ public final class PauseCommand extends CliCommand {
                                     + change + options.signing.flags()));
             terminal.say("Plans and approvals go on. To continue, run: " + CommandText.resume(stack)
                     + options.signing.flags());
+        } else {
+            sayAwaited(awaited);
         }
         return Exit.DONE;
+    }
+
+    /** The stacks whose applies wait for the pull request of a take-in. */
+    private static Map<String, Set<Long>> awaited(History ledger, List<String> stacks) {
+        Map<String, Set<Long>> awaited = new TreeMap<>();
+        stacks.forEach(it -> awaited.put(it, new TakeIns(ledger).awaited(it)));
+        awaited.values().removeIf(Set::isEmpty);
+        return awaited;
+    }
+
+    /** Only a resume that names the stack ends that wait. */
+    private void sayAwaited(Map<String, Set<Long>> awaited) {
+        awaited.forEach((name, numbers) -> {
+            String pulls = numbers.stream().map(it -> "pull request " + it).collect(Collectors.joining(" and "));
+            terminal.say(
+                    isAll()
+                            ? "After its take-in, " + name + " still waits for " + pulls + ". To end that wait, run: "
+                                    + CommandText.resume(name) + options.signing.flags()
+                            : name + " no longer waits for " + pulls
+                                    + ", so the next apply may undo the edits that were applied outside Holdpoint.");
+        });
     }
 
     private boolean isAll() {

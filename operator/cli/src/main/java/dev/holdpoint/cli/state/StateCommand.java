@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
             StateUnlockCommand.class,
             StateImportCommand.class,
             StatePullCommand.class,
-            StateOpenCommand.class
+            StateOpenCommand.class,
+            StateGrantCommand.class
         })
 public final class StateCommand {}

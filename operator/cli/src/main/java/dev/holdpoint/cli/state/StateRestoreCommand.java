@@ -1,13 +1,20 @@
 package dev.holdpoint.cli.state;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RestoreSource;
 import dev.holdpoint.api.StackStateStatus;
+import dev.holdpoint.api.StateSource;
+import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.aws.backend.S3BackendStore;
+import dev.holdpoint.aws.copies.BucketLogin;
 import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.stateimport.ImportProgress;
 import dev.holdpoint.cli.stateimport.StateChanges;
+import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.RestoreSources;
 import dev.holdpoint.kubernetes.storage.StateClient;
@@ -16,18 +23,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code state restore}: opens the change that makes a former version or a candidate the current state. */
+/** {@code state restore}: opens the change that makes a former version, a candidate or an outside state the current state. */
 @Command(
         name = "restore",
         description = {
-            "Opens a change that stores a former version or a candidate under a new serial. It requires approval at tier"
+            "Opens a change that stores a former version, a candidate or a state from outside Holdpoint under a new serial. It requires approval at tier"
                     + " high or above, and changes no infrastructure.",
             "Example: holdpoint state restore prod --serial 41",
-            "Exit 0 when the change is open; 2 for bad input; 4 when it is refused; 6 without permission."
+            "After an apply outside Holdpoint: holdpoint state restore prod --from-backend --pull-request 12",
+            "Exit 0 when the change is open; 2 for bad input; 4 when it is refused; 5 when the backend stays locked; 6 without permission."
         })
 public final class StateRestoreCommand extends ClusterCommand {
     private static final int ID_IN_NAME = 8;
@@ -41,6 +51,9 @@ public final class StateRestoreCommand extends ClusterCommand {
     @Option(names = "--candidate", paramLabel = "ID", description = "the state that an apply could not store")
     private String candidate;
 
+    @Mixin
+    private TakeInOptions outside = new TakeInOptions();
+
     @Option(names = "--reason", paramLabel = "TEXT", description = "for the reviewers, such as what went wrong")
     private String reason = "The requester gave no reason.";
 
@@ -49,7 +62,10 @@ public final class StateRestoreCommand extends ClusterCommand {
             description = "namespace of the change (default: ${DEFAULT-VALUE})")
     private String namespace = Namespaces.AGENTS;
 
-    @Option(names = "--name", description = "name of the change (default: restore-STACK-SOURCE-as-SERIAL)")
+    @Option(
+            names = "--name",
+            description =
+                    "name of the change (default: restore-STACK-SOURCE-as-SERIAL; take-in- or discard- for an outside state)")
     private String name;
 
     @Option(
@@ -61,14 +77,26 @@ public final class StateRestoreCommand extends ClusterCommand {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description = "how long to wait for the review to be published (default: ${DEFAULT-VALUE})")
+            description =
+                    "how long to wait for the backend's lock, and for the review to be published (default: ${DEFAULT-VALUE})")
     private int wait = 300;
+
+    public StateRestoreCommand() {}
+
+    public StateRestoreCommand(UserSession user) {
+        super(user);
+    }
 
     @Override
     protected void checkArguments() {
-        if ((serial == null) == (candidate == null)) {
-            throw UserError.badInput("give exactly one of --serial and --candidate; `holdpoint state list` shows both");
+        if (Stream.of(serial != null, candidate != null, outside.isGiven())
+                        .filter(given -> given)
+                        .count()
+                != 1) {
+            throw UserError.badInput(
+                    "give exactly one of --serial and --candidate, which `holdpoint state list` shows; or, for a state from outside Holdpoint, --from-backend, --file or --discard");
         }
+        outside.check();
         if (reason.isBlank()) {
             throw UserError.badInput("--reason is empty; tell the reviewers why the state is restored");
         }
@@ -77,18 +105,49 @@ public final class StateRestoreCommand extends ClusterCommand {
     @Override
     protected int run(KubernetesClient client) {
         StateClient cluster = new StateClient(client);
-        InfrastructureChange wanted = change(client, cluster);
-        InfrastructureChange change =
-                StateChanges.earlier(cluster, wanted, name != null).orElseGet(() -> cluster.create(wanted));
+        String person = StateChanges.person(cluster, "restore");
+        Optional<StateVersion> current = Optional.ofNullable(
+                        ClusterOptions.stack(cluster, stack).getStatus())
+                .map((StackStateStatus status) -> status.current);
+        InfrastructureChange change = outside.isGiven()
+                ? takeIn(client, cluster, person, current)
+                : restore(client, cluster, person, current.map(version -> version.serial));
         return new ImportProgress(cluster, terminal).follow(change, Duration.ofSeconds(wait));
     }
 
-    private InfrastructureChange change(KubernetesClient client, StateClient cluster) {
-        String user = StateChanges.person(cluster, "restore");
-        Optional<Long> current = Optional.ofNullable(
-                        ClusterOptions.stack(cluster, stack).getStatus())
-                .map((StackStateStatus status) -> status.current)
-                .map(version -> version.serial);
+    private InfrastructureChange takeIn(
+            KubernetesClient client, StateClient cluster, String person, Optional<StateVersion> current) {
+        InfrastructureStack settings = KubeFailure.of(
+                "read the stack " + stack,
+                () -> client.resources(InfrastructureStack.class)
+                        .withName(stack)
+                        .get());
+        if (settings == null) {
+            throw UserError.badInput("there is no stack " + stack + "; `kubectl get infrastructurestacks` lists them");
+        }
+        TakeIn takeIn = TakeIn.read(
+                new TakeIn.Request(stack, settings.getSpec(), current, outside, Duration.ofSeconds(wait)),
+                backend -> new S3BackendStore(
+                        backend,
+                        BucketLogin.fromEnvironment(
+                                user.environment(),
+                                "there is no login for " + backend.address()
+                                        + "; set AWS_PROFILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")),
+                terminal);
+        StateSource source = new StateSource();
+        source.restore = takeIn.source();
+        String named = name == null
+                ? takeIn.defaultName(
+                        stack, current.map(version -> version.serial).orElse(0L))
+                : name;
+        InfrastructureChange change = StateChanges.change(namespace, named, stack, person, source);
+        change.getSpec().title = takeIn.title(stack);
+        change.getSpec().reasoning = reason;
+        return StateChanges.openWithUpload(cluster, change, takeIn.upload(), name != null);
+    }
+
+    private InfrastructureChange restore(
+            KubernetesClient client, StateClient cluster, String person, Optional<Long> current) {
         if (serial != null && current.equals(Optional.of(serial))) {
             throw UserError.badInput("serial " + serial + " is already the current state of " + stack);
         }
@@ -101,10 +160,10 @@ public final class StateRestoreCommand extends ClusterCommand {
                 : stored.version(serial).secrets();
         String named = name == null ? defaultName(current.orElse(0L) + 1) : name;
         InfrastructureChange change = StateChanges.change(
-                namespace, named, stack, user, new RestoreSources(client).reference(restore, secrets));
+                namespace, named, stack, person, new RestoreSources(client).reference(restore, secrets));
         change.getSpec().title = "Restore the state of " + stack + " from " + restore.label();
         change.getSpec().reasoning = reason;
-        return change;
+        return StateChanges.earlier(cluster, change, name != null).orElseGet(() -> cluster.create(change));
     }
 
     /** The new serial is part of the name, so that the same version can be restored again later. */

@@ -30,7 +30,8 @@ public record ImportProgress(StateClient cluster, UserTerminal terminal) {
         requireViable(change);
         if (ChangeState.phase(change) == Phase.AwaitingApproval) {
             terminal.say("Review: " + review(change));
-            terminal.say("The state is " + verb(change) + " after " + approvals(change) + ".");
+            terminal.say((StateChanges.takesIn(change) ? "The outside state is " : "The state is ") + verb(change)
+                    + " after " + approvals(change) + ".");
         } else {
             terminal.say("It is " + ChangeState.phase(change) + ". " + ChangeState.message(change));
         }
@@ -60,7 +61,10 @@ public record ImportProgress(StateClient cluster, UserTerminal terminal) {
     }
 
     private static String verb(InfrastructureChange change) {
-        return ChangeOperation.of(change) instanceof ChangeOperation.Import ? "imported" : "restored";
+        if (!(ChangeOperation.of(change) instanceof ChangeOperation.Restore restore)) {
+            return "imported";
+        }
+        return restore.from().discards() ? "discarded" : restore.from().takesIn() ? "taken in" : "restored";
     }
 
     static String review(InfrastructureChange change) {

@@ -6,8 +6,12 @@ import dev.holdpoint.api.StateSource;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.change.ChangeId;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
+import dev.holdpoint.ports.change.ChangeOperation;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +33,7 @@ public final class StateChanges {
     }
 
     /**
-     * The open change of an earlier run with the same state. Where such a change is over or refused, {@code change} takes the
+     * The open change of an earlier run with the same state. Where such a change is over, refused or has other options, {@code change} takes the
      * next free name and supersedes it.
      *
      * @param named whether the user chose the name
@@ -41,7 +45,10 @@ public final class StateChanges {
         for (int attempt = 2; ; attempt++) {
             Optional<InfrastructureChange> found =
                     cluster.change(namespace, change.getMetadata().getName());
-            if (found.isEmpty() || (isSame(found.get(), change) && ChangeState.isOpen(found.get()))) {
+            if (found.isEmpty()
+                    || (isSame(found.get(), change)
+                            && options(found.get()).equals(options(change))
+                            && ChangeState.isOpen(found.get()))) {
                 return found;
             }
             if (named) {
@@ -65,6 +72,33 @@ public final class StateChanges {
         change.getSpec().stacks = List.of(stack);
         change.getSpec().source.state = state;
         return change;
+    }
+
+    static boolean takesIn(InfrastructureChange change) {
+        return ChangeOperation.of(change) instanceof ChangeOperation.Restore restore
+                && restore.from().takesIn();
+    }
+
+    private static List<Object> options(InfrastructureChange change) {
+        return ChangeOperation.of(change) instanceof ChangeOperation.Restore(var state, var from)
+                ? Arrays.asList(from.object, from.discards(), from.pullRequest, from.skipsPlan())
+                : List.of();
+    }
+
+    /** Uploads the state and creates the change, or finds the open one of the same bytes and options. */
+    public static InfrastructureChange openWithUpload(
+            StateClient cluster, InfrastructureChange change, byte[] state, boolean named) {
+        StateSource source = change.getSpec().source.state;
+        source.digest = Sha256.of(state).hex();
+        source.secrets = List.of("not-uploaded-yet");
+        return earlier(cluster, change, named).orElseGet(() -> {
+            // Nobody can delete an upload, so whatever would deny the change is found before it.
+            cluster.dryRun(change);
+            source.secrets = cluster.upload(
+                            change.getSpec().stacks.getFirst(), state, HybridCipher.toward(cluster.statesKey()))
+                    .secrets;
+            return cluster.create(change);
+        });
     }
 
     private static boolean isSame(InfrastructureChange found, InfrastructureChange wanted) {

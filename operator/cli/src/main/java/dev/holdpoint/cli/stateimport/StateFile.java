@@ -23,61 +23,83 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A state file that a user gives for an import. No message quotes its content.
+ * A state file that a user gives for an import or a take-in. No message quotes its content.
  *
  * @param bytes UTF-8 with LF line ends and no BOM, however the file was saved
  */
 public record StateFile(byte[] bytes, RegisteredState state) {
     private static final JsonFactory JSON = new JsonFactory();
-    private static final String PULL = "Import the output of `terraform state pull` or `tofu state pull`.";
+    private static final String PULL = "Use the output of `terraform state pull` or `tofu state pull`.";
+
+    /** @param takeIn whether the state follows an outside apply, which may have destroyed every resource */
+    private record Origin(String name, boolean takeIn) {}
 
     /** @param name a path, or {@code -} for standard input */
     public static StateFile read(String name) {
+        return read(name, false);
+    }
+
+    /** The same for a take-in. */
+    public static StateFile readOutside(String name) {
+        return read(name, true);
+    }
+
+    private static StateFile read(String name, boolean takeIn) {
         boolean piped = name.equals("-");
+        Origin origin = new Origin(piped ? "standard input" : name, takeIn);
         if (!piped && !Files.exists(Path.of(name))) {
-            throw error(name, "there is no such file.");
+            throw error(origin, "there is no such file.");
         }
         if (!piped && Files.isDirectory(Path.of(name))) {
-            throw error(name, "it is a directory. " + PULL);
+            throw error(origin, "it is a directory. " + PULL);
         }
         try (InputStream in = piped ? System.in : Files.newInputStream(Path.of(name))) {
             // UTF-16 takes two bytes for each ASCII character.
-            return of(piped ? "standard input" : name, in.readNBytes(2 * StateStore.MAX_STATE + 1));
+            return of(origin, in.readNBytes(2 * StateStore.MAX_STATE + 1));
         } catch (IOException e) {
-            throw error(name, "it cannot be read (" + e.getClass().getSimpleName() + ").");
+            throw error(origin, "it cannot be read (" + e.getClass().getSimpleName() + ").");
         }
     }
 
     /** @param name for messages */
     public static StateFile of(String name, byte[] raw) {
+        return of(new Origin(name, false), raw);
+    }
+
+    /** The same for a take-in. */
+    public static StateFile outside(String name, byte[] raw) {
+        return of(new Origin(name, true), raw);
+    }
+
+    private static StateFile of(Origin origin, byte[] raw) {
         Charset charset = charset(raw);
         if (raw.length > (charset.equals(StandardCharsets.UTF_8) ? 1 : 2) * StateStore.MAX_STATE) {
-            throw tooLarge(name);
+            throw tooLarge(origin);
         }
         if (startsWith(raw, 'P', 'K')) {
-            throw error(name, "it is a saved plan or another zip file, not a state. " + PULL);
+            throw error(origin, "it is a saved plan or another zip file, not a state. " + PULL);
         }
         if (startsWith(raw, 0x1f, 0x8b)) {
-            throw error(name, "it is compressed. Unpack it with gunzip first.");
+            throw error(origin, "it is compressed. Unpack it with gunzip first.");
         }
-        String text = text(name, raw, charset);
+        String text = text(origin, raw, charset);
         if (text.isBlank()) {
             throw error(
-                    name,
+                    origin,
                     "it is empty. `state pull` prints nothing where the backend has no state: check the"
                             + " directory and the workspace, and run `init` first.");
         }
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > StateStore.MAX_STATE) {
-            throw tooLarge(name);
+            throw tooLarge(origin);
         }
         otherDocument(topLevel(bytes)).ifPresent(why -> {
-            throw error(name, why);
+            throw error(origin, why);
         });
         return switch (StateJson.read(bytes)) {
             case StateReading.Unreadable(var where, var why) ->
-                throw error(name, "it is not a state (" + where + ": " + why + "). " + PULL);
-            case StateReading.Sound(var state) -> checked(name, bytes, state);
+                throw error(origin, "it is not a state (" + where + ": " + why + "). " + PULL);
+            case StateReading.Sound(var state) -> checked(origin, bytes, state);
         };
     }
 
@@ -92,12 +114,12 @@ public record StateFile(byte[] bytes, RegisteredState state) {
                 + state.serial() + ", SHA-256 " + digest();
     }
 
-    private static StateFile checked(String name, byte[] bytes, RegisteredState state) {
+    private static StateFile checked(Origin origin, byte[] bytes, RegisteredState state) {
         ImportDerivation.problem(bytes).ifPresent(why -> {
-            throw error(name, why + ".");
+            throw error(origin, why + ".");
         });
-        if (state.managed().isEmpty()) {
-            throw error(name, "the state has no resources. Check the workspace; a new stack needs no import.");
+        if (state.managed().isEmpty() && !origin.takeIn) {
+            throw error(origin, "the state has no resources. Check the workspace; a new stack needs no import.");
         }
         return new StateFile(bytes, state);
     }
@@ -117,22 +139,21 @@ public record StateFile(byte[] bytes, RegisteredState state) {
     }
 
     /** A JSON string cannot contain a raw CR, so converting line ends changes no value. */
-    private static String text(String name, byte[] raw, Charset charset) {
+    private static String text(Origin origin, byte[] raw, Charset charset) {
         try {
             String text = charset.newDecoder().decode(ByteBuffer.wrap(raw)).toString();
             return (text.startsWith("\uFEFF") ? text.substring(1) : text)
                     .replace("\r\n", "\n")
                     .replace('\r', '\n');
         } catch (CharacterCodingException e) {
-            throw error(name, "it is not UTF-8 or UTF-16 text. " + PULL);
+            throw error(origin, "it is not UTF-8 or UTF-16 text. " + PULL);
         }
     }
 
     /** Explains the documents that are mistaken for a state. */
     private static Optional<String> otherDocument(Map<String, String> fields) {
         if (fields.containsKey("encrypted_data")) {
-            return Optional.of(
-                    "it is encrypted by OpenTofu. Import the output of `tofu state pull`, which decrypts it.");
+            return Optional.of("it is encrypted by OpenTofu. Use the output of `tofu state pull`, which decrypts it.");
         }
         if (fields.containsKey("planned_values") || fields.containsKey("resource_changes")) {
             return Optional.of("it is a plan, not a state. " + PULL);
@@ -173,14 +194,14 @@ public record StateFile(byte[] bytes, RegisteredState state) {
         }
     }
 
-    private static UserError tooLarge(String name) {
+    private static UserError tooLarge(Origin origin) {
         return error(
-                name,
+                origin,
                 "it is larger than the limit of " + (StateStore.MAX_STATE >> 20)
                         + " MiB. Split it into several stacks with `state mv`.");
     }
 
-    private static UserError error(String name, String why) {
-        return UserError.badInput("cannot import " + name + ": " + why);
+    private static UserError error(Origin origin, String why) {
+        return UserError.badInput((origin.takeIn ? "cannot take in " : "cannot import ") + origin.name + ": " + why);
     }
 }

@@ -11,16 +11,13 @@ import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
-import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.review.text.ChangeProgress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * Uploads a state and opens the change that imports it, for {@code state import}, {@code install} and {@code cutover}.
@@ -72,27 +69,17 @@ public record StateImport(String stack, String namespace, String name, String re
         String user = StateChanges.person(cluster, "import");
         StackState target = ClusterOptions.stack(cluster, stack);
         if (target.getStatus() != null && target.getStatus().current != null) {
-            throw UserError.refused(
-                    "the stack " + stack + " already has state (serial " + target.getStatus().current.serial
-                            + "). Import into a new stack, or add single resources with `import` blocks.");
+            throw UserError.refused("the stack " + stack + " already has state (serial "
+                    + target.getStatus().current.serial
+                    + "). Import into a new stack, or add single resources with `import` blocks."
+                    + " After an apply outside Holdpoint, run `holdpoint state restore " + stack + " --file FILE`.");
         }
-        InfrastructureChange change = change(user, state.digest());
-        Optional<InfrastructureChange> earlier = StateChanges.earlier(cluster, change, name != null);
-        if (earlier.isPresent()) {
-            return earlier.get();
-        }
-        // Nobody can delete an upload, so whatever would deny the change is found before it.
-        cluster.dryRun(change);
-        change.getSpec().source.state = cluster.upload(stack, state.bytes(), HybridCipher.toward(cluster.statesKey()));
-        return cluster.create(change);
+        return StateChanges.openWithUpload(cluster, change(user, state.digest()), state.bytes(), name != null);
     }
 
     private InfrastructureChange change(String user, String digest) {
-        StateSource upload = new StateSource();
-        upload.digest = digest;
-        upload.secrets = List.of("not-uploaded-yet");
         String named = name == null ? "import-" + stack + "-" + digest.substring(0, DIGEST_IN_NAME) : name;
-        InfrastructureChange change = StateChanges.change(namespace, named, stack, user, upload);
+        InfrastructureChange change = StateChanges.change(namespace, named, stack, user, new StateSource());
         change.getSpec().title = "Import existing state into " + stack;
         change.getSpec().reasoning = reason;
         return change;

@@ -67,6 +67,7 @@ final class StateFileTest {
     @Test
     void an_empty_or_damaged_file_is_refused_with_its_place() {
         assertRefused("\uFEFF\r\n", "it is empty");
+        assertRefused(STATE.replace("\"managed\"", "\"Managed\""), "mode is neither managed nor data");
         assertRefused(STATE.substring(0, STATE.indexOf("hunter2") + 7), "line 7");
         assertRefused(STATE.replace("\"hunter2\"", "hunter2"), "it is not JSON");
         assertRefused(new byte[] {'{', (byte) 0xfc, '}'}, "not UTF-8 or UTF-16");

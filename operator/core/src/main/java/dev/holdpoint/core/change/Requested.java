@@ -10,14 +10,15 @@ public enum Requested {
     /** Unapplied commits on the base branch. */
     BASE_BRANCH,
     STATE_IMPORT,
-    STATE_RESTORE;
+    STATE_RESTORE,
+    STATE_TAKE_IN;
 
     private static final String NEW_CHANGE = "open a new change that names this one in spec.supersedes";
 
     /** How to get corrected files planned. */
     public String revise() {
         return switch (this) {
-            case PROPOSAL, STATE_IMPORT, STATE_RESTORE -> planAgain();
+            case PROPOSAL, STATE_IMPORT, STATE_RESTORE, STATE_TAKE_IN -> planAgain();
             case BRANCH -> "push a corrected version";
             case PULL_REQUEST -> "push the fix to this pull request";
             case BASE_BRANCH -> "open a pull request with the fix";
@@ -32,7 +33,7 @@ public enum Requested {
             case PULL_REQUEST -> "comment `/holdpoint plan`";
             case BASE_BRANCH -> "run `holdpoint propose` with `--reapply` and `--stack`";
             case STATE_IMPORT -> "run `holdpoint state import` again";
-            case STATE_RESTORE -> "run `holdpoint state restore` again";
+            case STATE_RESTORE, STATE_TAKE_IN -> "run `holdpoint state restore` again";
         };
     }
 
@@ -42,7 +43,7 @@ public enum Requested {
             case PROPOSAL -> "run `holdpoint propose --no-refresh`";
             case BRANCH -> "open a change with `spec.refresh: Skip`";
             case PULL_REQUEST, BASE_BRANCH -> "comment `/holdpoint plan -refresh=false`";
-            case STATE_IMPORT, STATE_RESTORE -> planAgain();
+            case STATE_IMPORT, STATE_RESTORE, STATE_TAKE_IN -> planAgain();
         };
     }
 }

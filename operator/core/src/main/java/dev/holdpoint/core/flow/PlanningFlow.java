@@ -7,11 +7,16 @@ import static dev.holdpoint.core.flow.Flow.newRound;
 import static dev.holdpoint.core.flow.Flow.refuse;
 
 import dev.holdpoint.core.apply.StackMode;
+import dev.holdpoint.core.change.Requested;
 import java.util.List;
 import java.util.Optional;
 
 /** The part of {@link Flow} for the phase Planning: the plan run, the render run, and publishing the verdict. */
 final class PlanningFlow {
+    private static final String TAKE_IN_WITHOUT_PLAN =
+            "If the base branch cannot plan this state, for example because it lacks a provider configuration that was added"
+                    + " outside, run `holdpoint state restore` again with `--skip-plan`. The take-in then has tier critical.";
+
     private PlanningFlow() {}
 
     static FlowDecision<Step> decide(ControllerSnapshot seen) {
@@ -227,11 +232,16 @@ final class PlanningFlow {
     }
 
     private static String corrected(ControllerSnapshot seen) {
-        return "Correct the configuration and " + seen.requested().revise() + ".";
+        return seen.requested() == Requested.STATE_TAKE_IN
+                ? TAKE_IN_WITHOUT_PLAN
+                : "Correct the configuration and " + seen.requested().revise() + ".";
     }
 
     /** The same edits, pushed once more, begin no round. */
     private static String correctedOrLater(ControllerSnapshot seen) {
+        if (seen.requested() == Requested.STATE_TAKE_IN) {
+            return TAKE_IN_WITHOUT_PLAN;
+        }
         return "It was planned " + MAX_ATTEMPTS + " times. If the provider's API was unavailable, "
                 + seen.requested().planAgain()
                 + ". If the error is in the configuration, correct it. If the provider can no longer read a resource, replace its block with a `removed` block that has `destroy = false`, and "

@@ -34,6 +34,8 @@ public enum WaitReason {
     /** The plan would destroy a resource that another stack has. */
     OTHER_STACK("OtherStack"),
     PAUSE("Pause"),
+    /** The pull request that a take-in named is not merged. */
+    TAKE_IN("TakeIn"),
     WINDOW("Window"),
     STAGING("Staging"),
     BRANCH_RULES("BranchRules"),
@@ -54,6 +56,7 @@ public enum WaitReason {
             GROUP,
             OTHER_STACK,
             PAUSE,
+            TAKE_IN,
             WINDOW,
             STAGING,
             BRANCH_RULES,

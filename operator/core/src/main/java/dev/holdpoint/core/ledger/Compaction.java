@@ -97,6 +97,7 @@ final class Compaction {
         BitSet kept = new BitSet();
         // A resume is carried too, or the tag of the pause before it could be pushed again.
         List<Intervention> pauses = new Interventions(history).decisive();
+        Set<Long> takeIns = new TakeIns(history).decisive();
         for (int i = 0; i < entries.size(); i++) {
             Proven proven = entries.get(i);
             Sha256 digest = proven.entry().digest();
@@ -109,7 +110,7 @@ final class Compaction {
                     || heads.contains(digest)
                     || proven.fact() instanceof SettingsRecorded
                     || proven.fact() instanceof LedgerGap
-                    || TakeIns.named(proven).isPresent()
+                    || takeIns.contains(proven.entry().number())
                     || pauses.contains(proven.fact())) {
                 kept.set(i);
                 changeOf(proven).ifPresent(changes::add);

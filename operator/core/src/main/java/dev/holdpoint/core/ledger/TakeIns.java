@@ -1,8 +1,17 @@
 package dev.holdpoint.core.ledger;
 
+import dev.holdpoint.core.approval.InterventionRequest;
+import dev.holdpoint.core.verdict.input.OrderEffects;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
-/** Answers from a ledger which outside states its imports and take-ins named. */
+/** Answers from a ledger which outside states and pull requests its imports and take-ins named. */
 public record TakeIns(History history) {
     /**
      * An import or a take-in that stored its state.
@@ -20,7 +29,71 @@ public record TakeIns(History history) {
                 .findFirst();
     }
 
-    static Optional<Named> named(Proven proven) {
+    /** The pull requests that take-ins of a stack named, and that other applies still wait for. */
+    public SortedSet<Long> awaited(String stack) {
+        return awaited(stack, history.proven());
+    }
+
+    /** The same after these first entries. */
+    public SortedSet<Long> awaited(String stack, List<Proven> entries) {
+        Map<String, SortedSet<Long>> awaited = new HashMap<>();
+        entries.forEach(proven -> follow(proven, awaited));
+        return awaited.getOrDefault(stack, new TreeSet<>());
+    }
+
+    /** The numbers of the entries that the answers rest on, which a checkpoint must carry. */
+    Set<Long> decisive() {
+        Map<String, SortedSet<Long>> awaited = new HashMap<>();
+        Set<Long> numbers = new HashSet<>();
+        for (Proven proven : history.proven()) {
+            if (follow(proven, awaited)) {
+                numbers.add(proven.entry().number());
+            }
+        }
+        return numbers;
+    }
+
+    /** Updates the awaited pull requests by stack, and returns whether the entry matters. */
+    private boolean follow(Proven proven, Map<String, SortedSet<Long>> awaited) {
+        Optional<Named> named = named(proven);
+        if (named.isPresent()) {
+            named.get()
+                    .outside()
+                    .pullRequest()
+                    .ifPresent(number -> awaited.computeIfAbsent(named.get().stack(), any -> new TreeSet<>())
+                            .add(number));
+            return true;
+        }
+        if (awaited.isEmpty()) {
+            return false;
+        }
+        // A resume of all stacks is about a pause, and its signer may not know of this take-in.
+        if (proven.fact() instanceof Intervention entry && entry.action() == InterventionRequest.Action.RESUME) {
+            return awaited.remove(entry.stack()) != null;
+        }
+        return proven.fact() instanceof ChangeEnded end
+                && end.restoredFrom().isEmpty()
+                && history.isFullApply(end)
+                && end.order()
+                        .flatMap(order -> history.approval(order.place()))
+                        .filter(order -> merged(order, awaited))
+                        .isPresent();
+    }
+
+    /** Any other change got its order only because the forge showed all awaited pull requests as merged. */
+    private static boolean merged(PlanApproved order, Map<String, SortedSet<Long>> awaited) {
+        SortedSet<Long> numbers = awaited.get(order.place().stack());
+        if (numbers == null) {
+            return false;
+        }
+        Set<String> own = order.summed(OrderEffects.Kind.PULL_REQUEST);
+        if (!numbers.removeIf(number -> own.contains(number.toString())) || numbers.isEmpty()) {
+            awaited.remove(order.place().stack());
+        }
+        return true;
+    }
+
+    private static Optional<Named> named(Proven proven) {
         return proven.fact() instanceof ChangeEnded end
                 ? end.outside()
                         .flatMap(outside -> end.order()

@@ -2,10 +2,14 @@ package dev.holdpoint.core.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.core.approval.InterventionRequest;
+import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.verdict.Tier;
+import dev.holdpoint.core.verdict.input.OrderEffects;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each answer must be the same from the whole ledger and from a checkpoint. */
@@ -17,12 +21,40 @@ class TakeInsTest {
     private long orders;
 
     private void apply(Optional<OutsideState> outside) {
+        run(ChangeEnded.End.APPLIED, OrderEffects.NONE, outside);
+    }
+
+    private void takeIn(long pullRequest) {
+        apply(Optional.of(new OutsideState(Optional.of(Book.digest("object")), false, Optional.of(pullRequest))));
+    }
+
+    private static OrderEffects pullRequest(long number) {
+        return OrderEffects.NONE.with(OrderEffects.Kind.PULL_REQUEST, Stream.of(Long.toString(number)));
+    }
+
+    private void resume(String stack) {
+        book.add(new Intervention(
+                InterventionRequest.Action.RESUME,
+                "ada",
+                stack,
+                Optional.empty(),
+                new Intervention.Evidence.Tag(
+                        new SignedTag("refs/tags/resume-" + book.entries.size(), Book.bytes("resume")))));
+    }
+
+    private void assertAwaited(Long... numbers) {
+        assertThat(readers())
+                .allSatisfy(reader -> assertThat(reader.awaited(Book.STACK)).containsExactly(numbers));
+    }
+
+    private void run(ChangeEnded.End end, OrderEffects effects, Optional<OutsideState> outside) {
         String uid = "change-" + ++orders;
-        PlanApproved approved = CheckpointTest.order(uid, orders, Tier.HIGH, Optional.empty());
+        PlanApproved approved =
+                CheckpointTest.order(uid, orders, Tier.HIGH, Optional.empty()).with(effects);
         book.add(approved)
                 .add(new PodIntended(approved.place(), "pod"))
                 .add(new ChangeEnded(
-                        ChangeEnded.End.APPLIED,
+                        end,
                         new ChangeEnded.Subject("agents/" + uid, uid, 1),
                         Optional.of(new ChangeEnded.Order(approved.place(), approved.plan())),
                         Optional.of(new ChangeEnded.StateMove("lineage", orders, orders + 1)),
@@ -38,6 +70,47 @@ class TakeInsTest {
         return List.of(
                 new TakeIns(book.history()),
                 new TakeIns(((Chain.Result.Sound) Chain.resume(book.entries.getLast())).history()));
+    }
+
+    @Test
+    void a_failed_or_partial_apply_and_a_resume_of_other_stacks_do_not_end_the_wait() {
+        takeIn(12);
+        run(ChangeEnded.End.FAILED, pullRequest(12), Optional.empty());
+        run(
+                ChangeEnded.End.APPLIED,
+                pullRequest(12).with(OrderEffects.Kind.PARTIAL, Stream.of(OrderEffects.TARGET)),
+                Optional.empty());
+        apply(Optional.of(IMPORT));
+        resume("another");
+        resume(InterventionRequest.ALL_STACKS);
+
+        assertAwaited(12L);
+    }
+
+    @Test
+    void each_named_pull_request_ends_its_own_wait() {
+        takeIn(12);
+        takeIn(14);
+        run(ChangeEnded.End.APPLIED, pullRequest(14), Optional.empty());
+
+        assertAwaited(12L);
+    }
+
+    @Test
+    void the_wait_does_not_return_when_a_later_resume_replaces_the_one_that_ended_it() {
+        takeIn(12);
+        resume(Book.STACK);
+        resume(InterventionRequest.ALL_STACKS);
+
+        assertAwaited();
+    }
+
+    @Test
+    void an_apply_that_the_attestor_let_pass_ends_the_wait() {
+        takeIn(12);
+        run(ChangeEnded.End.APPLIED, pullRequest(13), Optional.empty());
+
+        assertAwaited();
     }
 
     @Test

@@ -18,10 +18,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Names and loads the stored state of a restore. Admission policy D7 reserves these Secret names, so a restore cannot use
+ * Names and loads the stored state of a restore. Admission policy D7 reserves these Secret names, so a former version or a candidate cannot be
  * an upload or another stack's state.
  */
 public final class RestoreSources {
+
+    static final String ONE_SOURCE = "spec.source.state.restore needs exactly one of serial, candidate and object";
 
     private final KubernetesClient client;
     private final ByteSecrets secrets;
@@ -48,7 +50,7 @@ public final class RestoreSources {
     byte[] load(String stack, StateSource source, Cipher cipher) {
         RestoreSource restore = source.restore;
         if ((restore.serial == null) == (restore.candidate == null)) {
-            throw new Stalled("spec.source.state.restore needs exactly one of serial and candidate");
+            throw new Stalled(ONE_SOURCE);
         }
         String kind = (restore.candidate == null ? StoredSecret.Kind.STATE : StoredSecret.Kind.CANDIDATE).word();
         // The first version after a recovery has a prefix of its own.

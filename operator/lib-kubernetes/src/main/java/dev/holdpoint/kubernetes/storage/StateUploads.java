@@ -1,18 +1,21 @@
 package dev.holdpoint.kubernetes.storage;
 
+import dev.holdpoint.api.RestoreSource;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.state.Cipher;
+import dev.holdpoint.ports.state.StateHead;
 import dev.holdpoint.ports.state.StateStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * States that people uploaded for an import. They are stored as candidates, so they never become current by themselves and
+ * States that people uploaded for an import or a take-in. They are stored as candidates, so they never become current by themselves and
  * retention deletes them.
  */
 public final class StateUploads {
@@ -40,7 +43,7 @@ public final class StateUploads {
 
     /** See {@link StateStore#uploaded}. */
     byte[] load(String stack, StateSource source) {
-        if (source.restore != null) {
+        if (source.restore != null && !source.restore.takesIn()) {
             return restores.load(stack, source, cipher);
         }
         Pattern own = Pattern.compile(Pattern.quote(prefix(stack)) + "-[a-z0-9]+-[0-9]+");
@@ -59,7 +62,20 @@ public final class StateUploads {
         if (!Sha256.of(state).hex().equals(source.digest)) {
             throw new Stalled("the upload does not have the digest in spec.source.state.digest");
         }
+        if (source.restore != null) {
+            requireTakeIn(source.restore, state);
+        }
         return state;
+    }
+
+    private static void requireTakeIn(RestoreSource restore, byte[] state) {
+        if (restore.serial != null || restore.candidate != null) {
+            throw new Stalled(RestoreSources.ONE_SOURCE);
+        }
+        if (!restore.discards()
+                && !StateHead.read(state).map(StateHead::serial).equals(Optional.ofNullable(restore.outsideSerial))) {
+            throw new Stalled("the upload is no state with the serial in spec.source.state.restore.outsideSerial");
+        }
     }
 
     private static String prefix(String stack) {

@@ -13,7 +13,7 @@ public sealed interface ChangeOperation {
     /** Stores an uploaded state as the stack's first. The plan is only reviewed. */
     record Import(StateSource state) implements ChangeOperation {}
 
-    /** Stores an earlier version or a candidate as the next state. The plan is only reviewed. */
+    /** Stores an earlier version, a candidate or an outside state as the next state. The plan is only reviewed. */
     record Restore(StateSource state, RestoreSource from) implements ChangeOperation {}
 
     static ChangeOperation of(InfrastructureChange change) {
@@ -34,7 +34,7 @@ public sealed interface ChangeOperation {
         return switch (this) {
             case Apply apply -> origin.requested();
             case Import imported -> Requested.STATE_IMPORT;
-            case Restore restored -> Requested.STATE_RESTORE;
+            case Restore restored -> restored.from().takesIn() ? Requested.STATE_TAKE_IN : Requested.STATE_RESTORE;
         };
     }
 }

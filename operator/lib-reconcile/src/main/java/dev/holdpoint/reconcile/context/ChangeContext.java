@@ -22,6 +22,7 @@ import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.OrderHistory;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.TakeIns;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.verdict.input.EarlierOrders;
 import dev.holdpoint.core.verdict.input.OrderEffects;
@@ -249,8 +250,8 @@ public record ChangeContext(
     }
 
     private List<SignedAutoApprovalRule> standing(List<Proven> entries) {
-        if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) {
-            // Holdpoint merges past branch protection, so a person approves every ordinary pull request.
+        // Holdpoint merges past branch protection, so a person approves every ordinary pull request.
+        if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest || awaitsOutsideEdits(entries)) {
             return List.of();
         }
         return settings.policies().stream()
@@ -259,6 +260,16 @@ public record ChangeContext(
                         AutoApprovalHistory.of(entries, policy.getMetadata().getName(), policy.getSpec().version)
                                 .stream())
                 .toList();
+    }
+
+    /** Whether the plan was made between a take-in and the merge of its pull request. People must read such a plan. */
+    public boolean awaitsOutsideEdits(InfrastructurePlan plan) {
+        return awaitsOutsideEdits(AutoApprovalHistory.upTo(
+                history.proven(), Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse)));
+    }
+
+    private boolean awaitsOutsideEdits(List<Proven> entries) {
+        return !new TakeIns(history).awaited(stack(), entries).isEmpty();
     }
 
     /** The roster when the plan was made, so that a later one does not change a published review. */

@@ -83,6 +83,7 @@ public final class EarlierRounds {
         if (tiers(context).isEmpty()
                 || ChangeOperation.of(context.change()).storesState()
                 || context.change().getSpec().appliesInPart()
+                || context.awaitsOutsideEdits(sources.plan())
                 || !standing.unapplied().isEmpty()) {
             return Optional.empty();
         }

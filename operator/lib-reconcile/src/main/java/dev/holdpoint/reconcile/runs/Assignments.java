@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile.runs;
 
 import dev.holdpoint.api.ChangeSpec;
+import dev.holdpoint.api.RestoreSource;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.ReplaceAddresses;
 import dev.holdpoint.core.change.Tree;
@@ -11,24 +12,35 @@ import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.SecretValues;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.state.StateRestores;
 import dev.holdpoint.review.derive.CloudEnvironment;
 import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.StackEngine;
 import dev.holdpoint.review.derive.StackLock;
 import dev.holdpoint.review.derive.StackVariables;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Builds the assignments of runs. Each kind of run gets only the data that it needs. */
 public final class Assignments {
+    /** The name of no resource, so that the engine configures no provider and reads nothing. */
+    private static final String NO_RESOURCE = "-target=terraform_data.holdpoint_skipped_plan";
+
     private Assignments() {}
 
     /** A plan run sees the tree and the state, and starts from the dependency lock that the stack's settings stand for. */
     public static Assignment plan(ChangeContext context, ChangeBranch.Standing standing, Optional<byte[]> state) {
         String lock = StackLock.of(context.stack(), context.settings().stack().getSpec())
                 .text();
+        if (StateRestores.of(context.change()).filter(RestoreSource::skipsPlan).isPresent()) {
+            // A round is identified by its plan, so this one gets an empty plan that no state can break.
+            Assignment empty =
+                    withTree(context, standing, RunKind.PLAN, new Product(lock, Optional.empty(), Optional.empty()));
+            return empty.with(empty.inputs().withPlanFlags(List.of(NO_RESOURCE)));
+        }
         Assignment plan = withTree(context, standing, RunKind.PLAN, new Product(lock, state, Optional.empty()));
         ChangeSpec spec = context.change().getSpec();
         return plan.with(plan.inputs()

@@ -179,8 +179,10 @@ public final class HeldElsewhere {
                         Address.configured(address),
                         "the restore would track it again, and the stack " + stack + " manages it now, as " + there
                                 + ".",
-                        "Restore a later version, or first remove the resource from " + stack
-                                + " with a `removed` block.");
+                        (from.takesIn()
+                                        ? "Remove it from the outside state with `terraform state rm`"
+                                        : "Restore a later version")
+                                + ", or first remove the resource from " + stack + " with a `removed` block.");
         };
     }
 

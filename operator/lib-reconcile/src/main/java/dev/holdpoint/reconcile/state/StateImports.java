@@ -32,8 +32,7 @@ public final class StateImports {
                         .filter(any -> !context.settings().observes())
                         .map(stateStore::bytes);
             case ChangeOperation.Import(var state) -> Optional.of(stateStore.uploaded(context.stack(), state));
-            case ChangeOperation.Restore(var state, var from) ->
-                Optional.of(StateRestores.renumbered(context, stateStore.uploaded(context.stack(), state)));
+            case ChangeOperation.Restore restore -> Optional.of(StateRestores.restored(context, stateStore));
         };
     }
 

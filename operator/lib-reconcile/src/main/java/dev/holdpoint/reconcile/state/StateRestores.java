@@ -2,6 +2,7 @@ package dev.holdpoint.reconcile.state;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.RestoreSource;
+import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Objection;
@@ -17,10 +18,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A restore is a {@linkplain StateImports state import} into a stack that may have state. Its content is a former version or a
- * candidate with the serial after the current one, so serials never fall and the replaced version stays in the history.
+ * A restore is a {@linkplain StateImports state import} into a stack that may have state. Its content is a former version, a
+ * candidate or an outside state with a serial above the current one, so serials never fall and the replaced version stays in the history.
  */
 public final class StateRestores {
+
+    /** The StackState CRD lets a serial rise by this much. */
+    private static final long MAX_RISE = 1_000_000;
+
+    private static final String NOTHING_TO_KEEP = "the cluster has no state of this stack to keep";
 
     private StateRestores() {}
 
@@ -29,30 +35,58 @@ public final class StateRestores {
         return Optional.ofNullable(change.getSpec().source.state).map(state -> state.restore);
     }
 
-    /** The stored state with the serial that the restore gives it. */
-    static byte[] renumbered(ChangeContext context, byte[] stored) {
-        return StateSerial.replaced(stored, nextSerial(context))
+    /** The state that the restore stores, with its new serial. */
+    static byte[] restored(ChangeContext context, StateStore stateStore) {
+        byte[] content = source(context).restore.discards()
+                ? stateStore.bytes(current(context).orElseThrow(() -> new Stalled(NOTHING_TO_KEEP)))
+                : stateStore.uploaded(context.stack(), source(context));
+        return StateSerial.replaced(content, nextSerial(context))
                 .orElseThrow(() -> new Stalled("the state to restore is not a state file of format version 4"));
     }
 
-    private static long nextSerial(ChangeContext context) {
-        return current(context).map(version -> version.serial).orElse(0L) + 1;
+    private static StateSource source(ChangeContext context) {
+        return context.change().getSpec().source.state;
     }
 
-    /** The current state, if the change is a restore and the stack has one. */
-    public static Optional<byte[]> replaced(ChangeContext context, StateStore stateStore) {
-        return of(context.change()).flatMap(restore -> current(context)).map(stateStore::bytes);
+    private static long nextSerial(ChangeContext context) {
+        return source(context)
+                .restore
+                .nextSerial(current(context).map(version -> version.serial).orElse(0L));
     }
 
     /**
-     * Whether an apply pod was given the current state, and a restored one with the next serial. The pod cannot read Secrets; it
+     * The state that a restore gives up, if there is one: the current state, or for a discard the outside state. The upload of
+     * a discard is empty if the backend has no readable state.
+     */
+    public static Optional<byte[]> replaced(ChangeContext context, StateStore stateStore) {
+        return of(context.change())
+                .flatMap(restore -> restore.discards()
+                        ? Optional.of(stateStore.uploaded(context.stack(), source(context)))
+                                .filter(bytes -> bytes.length > 0)
+                        : current(context).map(stateStore::bytes));
+    }
+
+    /**
+     * Whether an apply pod was given the state to give up, and a restored one with the next serial. The pod cannot read Secrets; it
      * verifies the restored content by deriving the approved review, which contains its digest.
      */
     public static boolean fits(ChangeContext context, Optional<byte[]> restored, Optional<byte[]> replaced) {
-        return replaced.map(Sha256::of).map(Sha256::hex).equals(current(context).map(version -> version.digest))
+        Optional<String> registered = current(context).map(version -> version.digest);
+        boolean named = source(context).restore.discards()
+                ? Sha256.of(replaced.orElse(new byte[0])).hex().equals(source(context).digest)
+                        && digest(current(context)
+                                        .flatMap(now ->
+                                                restored.flatMap(kept -> StateSerial.replaced(kept, now.serial))))
+                                .equals(registered)
+                : digest(replaced).equals(registered);
+        return named
                 && restored.flatMap(StateHead::read)
                         .filter(head -> head.serial() == nextSerial(context))
                         .isPresent();
+    }
+
+    private static Optional<String> digest(Optional<byte[]> state) {
+        return state.map(Sha256::of).map(Sha256::hex);
     }
 
     /** Why this requester may not restore this state. */
@@ -69,6 +103,13 @@ public final class StateRestores {
                     restore.label() + " is not a former version of the stack " + context.stack() + ".",
                     "Choose a serial below the current one; `holdpoint state list` shows the versions."));
         }
+        if (restore.pullRequest != null && !context.settings().hasForge()) {
+            found.add(
+                    objection(
+                            "the take-in names pull request " + restore.pullRequest
+                                    + ", and the stack's repository has no forge.",
+                            "Run `holdpoint state restore` again without `--pull-request`, and propose the outside edits next."));
+        }
         return found;
     }
 
@@ -76,6 +117,11 @@ public final class StateRestores {
     public static Optional<String> problem(ChangeContext context, byte[] restored) {
         if (restored.length > StateStore.MAX_STATE) {
             return Optional.of("with its new serial the state is larger than " + (StateStore.MAX_STATE >> 20) + " MiB");
+        }
+        if (current(context)
+                .filter(now -> nextSerial(context) - now.serial > MAX_RISE)
+                .isPresent()) {
+            return Optional.of("the outside state's serial is more than " + MAX_RISE + " above the current one");
         }
         String lineage = StateHead.read(restored).map(StateHead::lineage).orElse("");
         return current(context)

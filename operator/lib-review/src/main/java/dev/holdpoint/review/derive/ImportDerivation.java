@@ -80,7 +80,11 @@ public final class ImportDerivation {
      */
     static Derived of(RoundSources sources, Derived planned, Derivation derivation) {
         InfrastructureChange change = sources.change();
-        if (!ChangeOperation.of(change).storesState() || isUnreliable(planned.verdict())) {
+        ChangeOperation operation = ChangeOperation.of(change);
+        boolean withoutPlan = operation instanceof ChangeOperation.Restore restore
+                && restore.from().skipsPlan()
+                && sources.state().flatMap(derivation::state).isPresent();
+        if (!operation.storesState() || (!withoutPlan && isUnreliable(planned.verdict()))) {
             return planned;
         }
         // An unreadable state is refused as plan-incomplete above.
@@ -95,7 +99,7 @@ public final class ImportDerivation {
                                         sources.tree(),
                                         sources.settings().stack().getSpec())
                                 .map(plan.secrets()::and))));
-        if (ChangeOperation.of(change) instanceof ChangeOperation.Restore) {
+        if (operation instanceof ChangeOperation.Restore) {
             return RestoreDerivation.of(sources, planned, derivation, scrub).storing(managed);
         }
         Finding finding = RULE.ask(Tier.HIGH)

@@ -1,8 +1,10 @@
 package dev.holdpoint.review.derive;
 
 import dev.holdpoint.api.ForgeReviews;
-import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.api.RestoreSource;
+import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.approval.ApprovalStatement;
+import dev.holdpoint.core.approval.DataConfirmation;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.plan.Address;
@@ -15,8 +17,11 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
+import dev.holdpoint.core.verdict.input.OrderEffects;
+import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.review.text.PendingChanges;
 import dev.holdpoint.review.text.RestoreReview;
+import dev.holdpoint.review.text.TakeInText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +29,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Derives verdict and review of a restore from the restored state and the current one. The review contains the digest of the
+ * Derives verdict and review of a restore from the restored state and the one that it replaces. The review contains the digest of the
  * restored state and the approval statement names the current serial, so an approval is bound to both.
  */
 final class RestoreDerivation {
@@ -38,32 +43,48 @@ final class RestoreDerivation {
     static Derived of(RoundSources sources, Derived planned, Derivation derivation, UnaryOperator<String> scrub) {
         byte[] bytes = sources.state().orElseThrow();
         RegisteredState restored = derivation.state(bytes).orElseThrow();
-        Optional<RegisteredState> current = sources.replaced().flatMap(derivation::state);
-        String source = sources.change().getSpec().source.state.restore.label();
+        Optional<RegisteredState> replaced = sources.replaced().flatMap(derivation::state);
+        StateSource source = sources.change().getSpec().source.state;
+        RestoreSource from = source.restore;
         SettingsInForce settings = sources.settings();
-        StackSpec stack = settings.stack().getSpec();
 
-        Optional<String> problem = problem(sources, current, restored);
-        List<Difference> differences = problem.isPresent()
+        Optional<String> problem = problem(sources, from, replaced, restored);
+        List<Difference> differences = problem.isPresent() || (from.discards() && replaced.isEmpty())
                 ? List.of()
-                : RestoreEffects.between(current.map(RegisteredState::held).orElse(Map.of()), restored.held());
-        EffectivePolicy policy = EffectivePolicies.of(
-                Optional.of(stack), settings.policySpecs(), settings.guardSpecs(), derivation.catalog(List.of()));
+                : RestoreEffects.between(replaced.map(RegisteredState::held).orElse(Map.of()), restored.held());
+        EffectivePolicy policy = settings.terms(derivation.catalog(List.of()), RoundDerivation.lifts(sources));
         UnaryOperator<String> shown = address -> Address.withKeys(address, scrub);
+        Optional<TakeInFindings> takeIn = Optional.of(from)
+                .filter(RestoreSource::takesIn)
+                .map(any -> new TakeInFindings(
+                        source,
+                        replaced,
+                        policy,
+                        shown,
+                        ChangeIds.of(sources.change()).toString()));
         Verdict verdict = problem.map(RestoreDerivation::refused)
-                .orElseGet(() -> RestoreFindings.judge(source, differences, policy, shown));
+                .or(() -> takeIn.map(it -> it.judge(differences)))
+                .orElseGet(() -> RestoreFindings.judge(from.label(), differences, policy, shown));
+        List<String> confirm = DataConfirmation.of(takeIn.filter(any -> !(verdict instanceof Verdict.Refused)).stream()
+                .flatMap(it -> it.lifted(differences).stream())
+                .map(one -> shown.apply(one.instance()))
+                .distinct()
+                .toList());
         Quorum quorum = settings.toApply(verdict.tier());
         RestoreReview review = new RestoreReview(
                 ImportDerivation.subject(sources, scrub),
                 new RestoreReview.Target(
                         settings.stack().getMetadata().getName(),
-                        source,
+                        from.label(),
                         restored.lineage(),
-                        current.map(RegisteredState::serial),
+                        from.discards()
+                                ? Optional.ofNullable(sources.plan().getSpec().serial)
+                                : replaced.map(RegisteredState::serial),
                         restored.serial(),
                         Sha256.of(bytes)),
+                takeIn.map(any -> new TakeInText(from, confirm)),
                 differences.stream().map(one -> redacted(one, shown, scrub)).toList(),
-                PendingChanges.read(planned.planJson()),
+                from.skipsPlan() ? new PendingChanges(List.of()) : PendingChanges.read(planned.planJson()),
                 verdict,
                 quorum,
                 sources.remarks());
@@ -71,16 +92,28 @@ final class RestoreDerivation {
                 verdict,
                 quorum,
                 Optional.empty(),
-                new ApprovalStatement.Actions(0, 0, 0, 0, (int)
-                        differences.stream().filter(Difference::forgets).count()),
-                returning(differences, restored),
-                review.markdown(stack.forgeReviews == ForgeReviews.Count),
+                new ApprovalStatement.Actions(
+                        0,
+                        0,
+                        0,
+                        0,
+                        (int) differences.stream().filter(Difference::forgets).count(),
+                        confirm),
+                from.discards() ? Map.of() : returning(differences, restored),
+                review.markdown(settings.stack().getSpec().forgeReviews == ForgeReviews.Count),
                 review.json(),
-                RecoveryNeeds.NONE);
+                RecoveryNeeds.NONE,
+                takeIn.map(it -> it.effects(differences)).orElse(OrderEffects.NONE),
+                takeIn.map(it -> it.missingLifts(differences)).orElse(List.of()),
+                Map.of(),
+                List.of());
     }
 
     private static Optional<String> problem(
-            RoundSources sources, Optional<RegisteredState> current, RegisteredState restored) {
+            RoundSources sources, RestoreSource from, Optional<RegisteredState> current, RegisteredState restored) {
+        if (from.discards()) {
+            return Optional.empty();
+        }
         if (sources.replaced().isPresent() && current.isEmpty()) {
             return Optional.of("the current state cannot be read, so it is unknown what the restore would forget.");
         }

@@ -26,8 +26,8 @@ public final class RestoreFindings {
     public static final Rule RULE = new Rule(
             "state-restore",
             Rule.Group.ATTENTION,
-            "a change makes a former version or a candidate the current state",
-            "ask, high; critical if it forgets data, keys or secrets; refuse if it forgets or moves a guarded resource",
+            "a change makes a former version, a candidate or an outside state the current state",
+            "ask, high; critical if it forgets data, keys or secrets, or takes in a forked or unplanned state; refuse if it forgets or moves a guarded resource, unless it is a take-in with a lift",
             "A forgotten resource keeps running unmanaged, and the next apply may create it a second time.");
 
     private RestoreFindings() {}
@@ -51,8 +51,15 @@ public final class RestoreFindings {
                 .approvers(
                         "Check that each forgotten resource no longer exists, or that somebody will import or delete it.",
                         "Check that stacks and pipelines that read this stack's outputs can use the restored values."));
-        findings.sort(Comparator.comparing((Finding finding) -> finding.severity() != Severity.REFUSE)
-                .thenComparing(finding -> finding.tier() != Tier.CRITICAL));
+        return verdict(findings);
+    }
+
+    /** The verdict of the worst finding, which comes first. */
+    static Verdict verdict(List<Finding> unsorted) {
+        List<Finding> findings = unsorted.stream()
+                .sorted(Comparator.comparing((Finding finding) -> finding.severity() != Severity.REFUSE)
+                        .thenComparing(finding -> finding.tier() != Tier.CRITICAL))
+                .toList();
         Finding worst = findings.getFirst();
         return worst.severity() == Severity.REFUSE
                 ? new Verdict.Refused(worst.tier(), findings)
@@ -60,12 +67,8 @@ public final class RestoreFindings {
     }
 
     private static Optional<Finding> finding(Difference one, EffectivePolicy policy, UnaryOperator<String> shown) {
-        String address = one.instance();
-        TypeFacts facts = policy.catalog().facts(Address.type(address), address);
-        // A lift does not count: it is made for one plan that destroys or removes the resource, with its own checks.
-        Optional<Guard> guard = policy.guards().stream()
-                .filter(it -> it.covers(address, facts) || possible(facts).anyMatch(it.holds()::contains))
-                .findFirst();
+        // A lift does not count: an ordinary change can use it, with its own checks.
+        Optional<Guard> guard = guards(one, policy).findFirst();
         if (guard.isPresent()) {
             return Optional.of(RULE.refuse(Tier.CRITICAL)
                     .at(shown.apply(one.address()))
@@ -79,17 +82,35 @@ public final class RestoreFindings {
         if (!one.forgets()) {
             return Optional.empty();
         }
-        Optional<String> weight = policy.gate().stream().anyMatch(pattern -> Guard.fitsAddress(pattern, address))
+        return weight(one, policy)
+                .map(why -> RULE.ask(Tier.CRITICAL)
+                        .at(shown.apply(one.address()))
+                        .saw("the restore would forget it, and " + why + ".")
+                        .approvers("Check that nothing uses it, or import it again before the next apply."));
+    }
+
+    /** The guards that cover the resource. */
+    static Stream<Guard> guards(Difference one, EffectivePolicy policy) {
+        TypeFacts facts = facts(one, policy);
+        return policy.guards().stream()
+                .filter(it ->
+                        it.covers(one.instance(), facts) || possible(facts).anyMatch(it.holds()::contains));
+    }
+
+    /** Why forgetting the resource is critical; empty if it is not. */
+    static Optional<String> weight(Difference one, EffectivePolicy policy) {
+        TypeFacts facts = facts(one, policy);
+        return policy.gate().stream().anyMatch(pattern -> Guard.fitsAddress(pattern, one.instance()))
                 ? Optional.of("Holdpoint itself depends on it")
                 : Stream.concat(facts.all().stream(), possible(facts))
                         .filter(Holds::stateful)
                         .sorted()
                         .findFirst()
                         .map(holds -> "it can contain " + holds.word());
-        return weight.map(why -> RULE.ask(Tier.CRITICAL)
-                .at(shown.apply(one.address()))
-                .saw("the restore would forget it, and " + why + ".")
-                .approvers("Check that nothing uses it, or import it again before the next apply."));
+    }
+
+    private static TypeFacts facts(Difference one, EffectivePolicy policy) {
+        return policy.catalog().facts(Address.type(one.instance()), one.instance());
     }
 
     /** The contents that depend on attribute values. States are compared by digests, so each of them counts. */

@@ -278,7 +278,7 @@ public final class RoundDerivation {
                 sources.orders());
     }
 
-    private static GuardLifts lifts(RoundSources sources) {
+    static GuardLifts lifts(RoundSources sources) {
         Instant opened = Instant.parse(sources.change().getMetadata().getCreationTimestamp());
         return sources.lifts().at(opened, publishedAt(sources));
     }

@@ -103,7 +103,10 @@ public final class StateJson {
         Map<String, Value> fields = known(((Value.Fields) resource).entries());
         String module = text(fields, "module");
         String base = (module.isEmpty() ? "" : module + ".") + text(fields, "type") + "." + text(fields, "name");
-        boolean ours = text(fields, "mode").equals("managed");
+        String mode = text(fields, "mode");
+        // A mistyped mode would hide the resource, and a take-in would report it as forgotten.
+        JsonSource.demand(mode.matches("|managed|data|ephemeral"), "a resource's mode is neither managed nor data");
+        boolean ours = mode.equals("managed");
         if (!(fields.get("instances") instanceof Value.Many(var instances))) {
             throw new JsonSource.Unexpected("a resource has no instances");
         }

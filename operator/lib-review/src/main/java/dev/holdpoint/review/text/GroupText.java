@@ -38,6 +38,7 @@ public record GroupText(String marker, int followUp, String commit, List<Section
             WaitReason.LINE,
             WaitReason.BRANCH_RULES,
             WaitReason.PAUSE,
+            WaitReason.TAKE_IN,
             WaitReason.WINDOW,
             WaitReason.RECOVERY_POINT);
 

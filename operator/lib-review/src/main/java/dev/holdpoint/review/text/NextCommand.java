@@ -31,7 +31,9 @@ public record NextCommand(String advice, String command) {
                 .or(() -> progress.cause()
                         .command()
                         .map(command -> new NextCommand(
-                                progress.reason() == WaitReason.PAUSE || progress.waitsFor(Actor.APPROVERS)
+                                progress.reason() == WaitReason.PAUSE
+                                                || progress.reason() == WaitReason.TAKE_IN
+                                                || progress.waitsFor(Actor.APPROVERS)
                                         ? "To continue, an approver runs:"
                                         : "To continue, an administrator runs:",
                                 command)))

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 public record RestoreReview(
         Subject subject,
         Target target,
+        Optional<TakeInText> takeIn,
         List<Difference> differences,
         PendingChanges pending,
         Verdict verdict,
@@ -49,12 +50,16 @@ public record RestoreReview(
     public byte[] markdown(boolean forgeReviews) {
         LimitedPage page = new LimitedPage(Review.LIMIT);
         long forgotten = differences.stream().filter(Difference::forgets).count();
-        page.add("## State restore: " + MarkdownText.code(target.stack()) + " from " + target.source() + ", "
-                + count(forgotten, "resource") + " forgotten\n\n");
-        page.add(
-                (isRefused() ? "**Refused.**" : StateReviewParts.requirement(quorum, word(verdict.tier()))) + " Change "
-                        + MarkdownText.code(subject.id().toString()) + ", round " + subject.round()
-                        + ".\n\nThe restore stores this state under a new serial and changes no infrastructure.\n");
+        page.add("## "
+                + takeIn.map(it -> it.title(target.stack()))
+                        .orElse("State restore: " + MarkdownText.code(target.stack()) + " from " + target.source())
+                + ", " + count(forgotten, "resource") + " forgotten\n\n");
+        page.add((isRefused() ? "**Refused.**" : StateReviewParts.requirement(quorum, word(verdict.tier())))
+                + " Change "
+                + MarkdownText.code(subject.id().toString()) + ", round " + subject.round()
+                + ".\n\n"
+                + takeIn.map(TakeInText::opening)
+                        .orElse("The restore stores this state under a new serial and changes no infrastructure.\n"));
         remarks.stream()
                 .filter(remark -> !SetupLine.shows(remark))
                 .forEach(remark -> page.add(LimitedPage.note(remark)));
@@ -65,7 +70,7 @@ public record RestoreReview(
         page.add("\n### Findings\n\n");
         page.items(verdict.findings().stream().map(RestoreReview::line).toList(), LIST_CHARACTERS, "findings");
         differences(page);
-        StateReviewParts.nextPlan(page, pending, "the restored state", "The restore", LIST_CHARACTERS);
+        nextPlan(page);
         page.add(isRefused() ? "\n### What to do\n\n" : "\n### Before you approve\n\n");
         verdict.findings().stream()
                 .filter(finding ->
@@ -75,10 +80,31 @@ public record RestoreReview(
                 .forEach(step -> page.add("- " + step + "\n"));
         page.add(ReviewClosing.description(subject.requester(), subject.title() + "\n\n" + subject.reasoning()));
         if (!isRefused()) {
-            page.add(new HowToApprove(subject, quorum, forgeReviews, false).markdown(""));
+            page.add(new HowToApprove(
+                            subject,
+                            quorum,
+                            forgeReviews,
+                            takeIn.filter(it -> !it.confirm().isEmpty()).isPresent())
+                    .markdown(""));
         }
         page.add(SetupLine.of(remarks, List.of()));
         return page.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void nextPlan(LimitedPage page) {
+        boolean skipped = takeIn.filter(it -> it.takeIn().skipsPlan()).isPresent();
+        if (skipped) {
+            page.add("\n### Next plan\n\nUnknown: the requester skipped the plan.\n");
+        } else {
+            StateReviewParts.nextPlan(
+                    page,
+                    pending,
+                    takeIn.map(TakeInText::state).orElse("the restored state"),
+                    takeIn.map(TakeInText::noun).orElse("The restore"),
+                    LIST_CHARACTERS);
+        }
+        takeIn.ifPresent(
+                it -> page.add(it.afterwards(skipped || !pending.changes().isEmpty())));
     }
 
     private boolean isRefused() {
@@ -101,7 +127,8 @@ public record RestoreReview(
                     .map(one -> "- " + MarkdownText.code(one.address()) + detail(one, created) + "\n")
                     .toList();
             if (!lines.isEmpty()) {
-                page.add("\n### " + heading(kind) + "\n\n").items(lines, LIST_CHARACTERS, "resources");
+                page.add("\n### " + takeIn.map(it -> it.heading(kind)).orElse(heading(kind)) + "\n\n")
+                        .items(lines, LIST_CHARACTERS, "resources");
             }
         }
     }
@@ -151,6 +178,7 @@ public record RestoreReview(
                 .put("currentSerial", target.currentSerial().orElse(null))
                 .put("serial", target.serial())
                 .put("sha256", target.digest().hex());
+        takeIn.ifPresent(it -> it.addTo(restore));
         ArrayNode resources = restore.putArray("resources");
         for (Difference one : differences) {
             ObjectNode item = resources

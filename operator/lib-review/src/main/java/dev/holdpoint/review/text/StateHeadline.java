@@ -21,6 +21,8 @@ record StateHeadline(ChangeProgress progress) {
             "Approved, waiting for the branch rules",
             WaitReason.PAUSE,
             "Approved, applies are paused",
+            WaitReason.TAKE_IN,
+            "Approved, waiting for the pull request of a take-in",
             WaitReason.STAGING,
             "Approved, waiting for staging",
             WaitReason.WINDOW,

@@ -5,17 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.HoldsKind;
+import dev.holdpoint.api.RestoreSource;
+import dev.holdpoint.api.StateSource;
+import dev.holdpoint.core.plan.RegisteredState;
 import dev.holdpoint.core.plan.RestoreEffects;
 import dev.holdpoint.core.plan.RestoreEffects.Difference;
 import dev.holdpoint.core.plan.StateReading;
 import dev.holdpoint.core.plan.StateResource;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.core.verdict.input.EffectivePolicy;
+import dev.holdpoint.core.verdict.input.GuardExemption;
+import dev.holdpoint.core.verdict.input.LiftScope;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.engine.StateJson;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -100,6 +108,66 @@ final class RestoreFindingsTest {
         String parameter = resource("aws_ssm_parameter.token", "'id': 'token', 'type': 'SecureString'");
 
         assertThat(judge(guard(HoldsKind.Secrets), state(parameter), state())).isInstanceOf(Verdict.Refused.class);
+    }
+
+    @Test
+    void a_take_in_counts_only_a_lift_of_that_resource_and_effect() {
+        Map<String, StateResource> moved =
+                state(resource("aws_db_instance.renamed", "'id': 'db-1', 'arn': 'arn:orders'"));
+        String identity = state(DATABASE)
+                .get("aws_db_instance.orders")
+                .resource()
+                .orElseThrow()
+                .label();
+
+        assertThat(takeIn(state(), LiftScope.Kind.FORGET, identity))
+                .isInstanceOf(Verdict.Humans.class)
+                .returns(Tier.CRITICAL, Verdict::tier);
+        assertThat(takeIn(moved, LiftScope.Kind.MOVE, "the resource in state serial 1"))
+                .isInstanceOf(Verdict.Humans.class)
+                .returns(Tier.CRITICAL, Verdict::tier);
+        assertThat(List.of(
+                        takeIn(state(), LiftScope.Kind.MOVE, identity),
+                        takeIn(moved, LiftScope.Kind.FORGET, identity),
+                        takeIn(state(), LiftScope.Kind.FORGET, "the resource in state serial 0"),
+                        takeIn(state(), LiftScope.Kind.FORGET, identity + "-other")))
+                .hasOnlyElementsOfType(Verdict.Refused.class);
+    }
+
+    @Test
+    void a_former_version_is_refused_in_spite_of_a_lift() {
+        EffectivePolicy lifted = lifted(LiftScope.Kind.FORGET, "the resource in state serial 1");
+
+        assertThat(RestoreFindings.judge(
+                        "serial 0", RestoreEffects.between(state(DATABASE), state()), lifted, UnaryOperator.identity()))
+                .isInstanceOf(Verdict.Refused.class);
+    }
+
+    private static EffectivePolicy lifted(LiftScope.Kind effect, String resource) {
+        GuardExemption lift = new GuardExemption(
+                Instant.EPOCH,
+                Optional.empty(),
+                Optional.of(new LiftScope(Set.of(effect), resource)),
+                Optional.empty());
+        return EffectivePolicies.of(Optional.empty(), List.of(), DATA_GUARD, CatalogFiles.load())
+                .lifting(Map.of("contents", Map.of("aws_db_instance.orders", List.of(lift))));
+    }
+
+    /** The cluster has the database at serial 1. */
+    private static Verdict takeIn(Map<String, StateResource> outside, LiftScope.Kind effect, String resource) {
+        StateSource source = new StateSource();
+        source.digest = "a".repeat(64);
+        source.restore = new RestoreSource();
+        source.restore.object = source.digest;
+        source.restore.outsideSerial = 2L;
+        RegisteredState cluster = new RegisteredState("a", 1, Set.of(), Map.of(), state(DATABASE), Set.of());
+        return new TakeInFindings(
+                        source,
+                        Optional.of(cluster),
+                        lifted(effect, resource),
+                        UnaryOperator.identity(),
+                        "agents/take-in")
+                .judge(RestoreEffects.between(cluster.held(), outside));
     }
 
     private static Verdict judge(

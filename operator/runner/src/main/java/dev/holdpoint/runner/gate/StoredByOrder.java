@@ -34,9 +34,16 @@ final class StoredByOrder {
             case ChangeOperation.Restore(var state, var from) -> {
                 // Only the gate can write this serial: the engine's backend accepts only higher ones.
                 long before = Objects.requireNonNullElse(change.getStatus().plan.serial, 0L);
-                yield written.filter(current -> current.serial == before + 1)
-                        .map(current ->
-                                applied(before, current.serial, "state restored from " + from.label() + " as serial "));
+                yield written.filter(current -> current.serial == from.nextSerial(before))
+                        .map(current -> applied(
+                                before,
+                                current.serial,
+                                (from.discards()
+                                                ? "outside state discarded; the cluster's state is stored again"
+                                                : from.takesIn()
+                                                        ? "outside state taken in"
+                                                        : "state restored from " + from.label())
+                                        + " as serial "));
             }
         };
     }

@@ -47,8 +47,7 @@ public record LiftMatches(CheckInput seen, ClassifiedChange one, List<Harm> harm
     }
 
     private String inSerial(long serial) {
-        return (one.action().effect() == Effect.DEPOSED_DELETE ? "the deposed object" : "the resource")
-                + " in state serial " + serial;
+        return LiftScope.inSerial(one.action().effect() == Effect.DEPOSED_DELETE, serial);
     }
 
     private boolean isInEarlierState(String resource) {

@@ -24,6 +24,11 @@ public record LiftScope(Set<Kind> effects, String resource, Set<String> attribut
         attributes = Frozen.set(attributes);
     }
 
+    /** Names a resource by the version of the state in which it has the lift's address. */
+    public static String inSerial(boolean deposed, long serial) {
+        return (deposed ? "the deposed object" : "the resource") + " in state serial " + serial;
+    }
+
     public LiftScope(Set<Kind> effects, String resource) {
         this(effects, resource, Set.of());
     }

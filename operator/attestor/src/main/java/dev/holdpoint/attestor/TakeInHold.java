@@ -1,0 +1,65 @@
+package dev.holdpoint.attestor;
+
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitReason;
+import dev.holdpoint.core.ledger.TakeIns;
+import dev.holdpoint.core.text.CommandText;
+import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.ports.forge.Forges;
+import dev.holdpoint.reconcile.Outcome;
+import dev.holdpoint.reconcile.RequeueIntervals;
+import dev.holdpoint.reconcile.context.ChangeContext;
+import dev.holdpoint.reconcile.context.ChangeGroup;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/**
+ * After a take-in, lets only the pull request with the outside edits apply. Any other plan lacks those edits, and would undo
+ * them. Imports and restores apply no configuration, and pass.
+ */
+record TakeInHold(Forges forges, Clock clock) implements ApplyHold {
+    @Override
+    public Optional<Outcome> check(AttestorObservation seen) {
+        ChangeContext context = seen.context().orElseThrow();
+        SortedSet<Long> awaited = new TakeIns(context.history()).awaited(context.stack());
+        if (ChangeOperation.of(context.change()).storesState()
+                || ChangeGroup.pullRequest(context.change())
+                        .filter(awaited::contains)
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        List<String> unmerged = awaited.stream()
+                .filter(number -> !isMerged(context, number))
+                .map(number -> "pull request " + number)
+                .toList();
+        if (unmerged.isEmpty()) {
+            return Optional.empty();
+        }
+        String resume = CommandText.resume(context.stack());
+        return Optional.of(Outcome.awaits(
+                new Hold(
+                        "approved, and held: " + context.stack()
+                                + " was changed outside Holdpoint, and this plan may undo that. Approve "
+                                + String.join(" and ", unmerged)
+                                + " with the outside edits first. If those edits are not wanted, an approver runs `"
+                                + resume + "`",
+                        Actor.PLATFORM,
+                        WaitReason.TAKE_IN.cause().endedBy(resume)),
+                clock.instant().plus(RequeueIntervals.IDLE)));
+    }
+
+    /** The ledger has no entry for a pull request that a person merged. */
+    private boolean isMerged(ChangeContext context, long number) {
+        return context.settings().hasForge()
+                && forges.of(context.settings().repository())
+                        .get(number)
+                        .filter(pull -> pull.state() == PullRequestState.Merged)
+                        .filter(pull -> pull.base()
+                                .equals(context.settings().repository().getSpec().baseBranch))
+                        .isPresent();
+    }
+}
