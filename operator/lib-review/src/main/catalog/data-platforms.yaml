@@ -35,7 +35,7 @@ snowflake_grant_privileges_to_account_role: {holds: identity, privileges: {privi
 snowflake_share: {holds: identity, privileges: {accounts: {unsafe: "*"}}, identity: [name]}
 snowflake_hybrid_table: {holds: data, contents: {column.name: {safe: unchanged}}, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [database, schema, name]}
 snowflake_iceberg_table: {holds: data, identity: [database, schema, name], restore: "UNDROP, within its time of retention"}
-snowflake_dynamic_table: {holds: data, replace: new-version, identity: [database, schema, name], restore: "UNDROP, within its time of retention", routine: [target_lag, warehouse]}
+snowflake_dynamic_table: {holds: data, identity: [database, schema, name], restore: "UNDROP, within its time of retention", routine: [target_lag, warehouse]}
 snowflake_secondary_database: {holds: data, backups: {data_retention_time_in_days: {safe: increasing, floor: 1}}, identity: [name], restore: replicating its primary database again}
 snowflake_account: {holds: data, identity: [name], restore: "UNDROP, within its grace period"}
 snowflake_managed_account: {holds: data, identity: [name]}

@@ -85,10 +85,11 @@ class GuardedUpdateTest {
             aws_db_instance | replicate_source_db: a | replicate_source_db: b | `replicate_source_db`
             aws_db_instance | retention_mode: a | retention_mode: b | `retention_mode`
             google_sql_database_instance | settings: [{tier: a, layout: a}] | settings: [{tier: b, layout: b}] | `settings.layout`
-            acme_store | rule: [{tags: {a: b}}] | rule: [{tags: {a: c}}] | `rule.tags.a`
+            acme_store | rule: [{tags: {a: b}}] | rule: [{tags: {a: c}}] | `rule`
             acme_store | steps: [a, b] | steps: [b, a] | `steps`
+            acme_store | steps: [{run: a}, {run: b}, {comment: x}] | steps: [{run: b}, {run: a}, {comment: y}] | `steps`
             acme_store | basic: [] | basic: [{}] | `basic`
-            acme_store | rule: [{a: 1, b: 1}, {a: 2, b: 2}] | rule: [{a: 1, b: 2}, {a: 2, b: 1}] | `rule.b`
+            acme_store | rule: [{a: 1, b: 1}, {a: 2, b: 2}] | rule: [{a: 1, b: 2}, {a: 2, b: 1}] | `rule`
             kafka_topic | config: {segment.ms: '1', remote.log.mode: a} | config: {segment.ms: '2', remote.log.mode: b} | `config.remote.log.mode`
             aws_msk_topic | "configs: '{""segment.ms"": 1, ""remote"": 1}'" | "configs: '{""segment.ms"": 2, ""remote"": 2}'" | `configs.remote`
             helm_release | version: 1.0.0 | version: 1.1.0 | `version`
@@ -212,6 +213,41 @@ class GuardedUpdateTest {
                                 + " aws_s3_bucket.uploads, which is the same resource.",
                         "Holdpoint does not know the effect of updating `y`. The guard 'shop-data' covers"
                                 + " aws_s3_bucket.uploads, which it configures.");
+    }
+
+    @Test
+    void a_setting_that_leaves_the_guarded_resource_is_asked_about() {
+        GuardedPlan plan = new GuardedPlan("aws_s3_bucket.uploads")
+                .has("aws_s3_bucket.uploads", BUCKET)
+                .updates("aws_s3_bucket_versioning.it", "{bucket: uploads}", "{bucket: logs}");
+
+        assertThat(asked(plan)).singleElement().asString().contains("`bucket`", "aws_s3_bucket.uploads");
+    }
+
+    @Test
+    void the_keys_of_a_sensitive_block_of_switches_are_not_named() {
+        GuardedPlan plan =
+                update("google_sql_database_instance", "settings: [{hunter: true}]", "settings: [{hunter: false}]");
+        ObjectNode marks = GuardedPlan.yaml("{settings: [true]}");
+        ((ObjectNode) plan.json.at("/resource_changes/0/change"))
+                .setAll(Map.of("before_sensitive", marks, "after_sensitive", marks));
+
+        assertThat(plan.review()).doesNotContain("hunter").contains("updating `settings`.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            token: {hunter: a} | token: {hunter: b}
+            "password: '{""hunter"": 1}'" | "password: '{""hunter"": 2}'"
+            """)
+    void the_finding_names_no_key_that_the_diff_hides(String before, String after) {
+        GuardedPlan plan = update("acme_store", before, after);
+        String unguarded = new GuardedPlan("other.it")
+                .updates("acme_store.it", "{" + before + "}", "{" + after + "}")
+                .review();
+
+        assertThat(unguarded).doesNotContain("hunter");
+        assertThat(plan.review()).contains("guarded-update").doesNotContain("hunter");
     }
 
     @Test

@@ -74,6 +74,35 @@ class OtherProvidersTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            WRITE_TRUNCATE | table_id: t, dataset_id: d | would replace its rows
+            WRITE_TRUNCATE | table_id: projects/p/datasets/d/tables/t, dataset_id: UNKNOWN | would replace its rows
+            WRITE_TRUNCATE | table_id: t, dataset_id: UNKNOWN | would possibly replace its rows
+            UNKNOWN | table_id: t, dataset_id: d | would possibly replace its rows
+            """)
+    void a_wipe_that_depends_on_an_unknown_value_is_only_possible(String disposition, String table, String harm) {
+        String load = "load: [{write_disposition: " + disposition + ", destination_table: [{" + table + "}]}]";
+        GuardedPlan plan = change("google_bigquery_table.kept", "google_bigquery_job", null, load)
+                .has("google_bigquery_table.kept", "{table_id: t, dataset_id: d, id: projects/p/datasets/d/tables/t}");
+
+        plan.assertNeedsLift(true);
+        assertThat(findings(plan)).contains("guarded: Affects google_bigquery_table.kept. The plan " + harm);
+    }
+
+    @Test
+    void replacing_a_guarded_dynamic_table_needs_a_lift() {
+        String table = "{database: d, schema: s, name: t, query: %s}";
+        new GuardedPlan("snowflake_dynamic_table.it")
+                .with(
+                        "snowflake_dynamic_table.it",
+                        GuardedPlan.yaml(table.formatted("a")),
+                        GuardedPlan.yaml(table.formatted("b")),
+                        "delete",
+                        "create")
+                .assertNeedsLift(true);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             Complete | SHOP | [] | would delete it
             Complete | shop | [{type: Microsoft.Storage/storageAccounts, name: other}] | would delete it

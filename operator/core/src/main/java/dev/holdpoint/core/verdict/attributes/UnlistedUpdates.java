@@ -4,6 +4,7 @@ import dev.holdpoint.core.plan.Canonical;
 import dev.holdpoint.core.plan.Unmatched;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.catalog.Catalog;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,17 +28,24 @@ public final class UnlistedUpdates {
 
     private final Catalog catalog;
     private final Predicate<String> listed;
+    private final Predicate<String> named;
     private final SortedSet<String> found = new TreeSet<>();
 
-    private UnlistedUpdates(Catalog catalog, Predicate<String> listed) {
+    private UnlistedUpdates(Catalog catalog, Predicate<String> listed, Predicate<String> named) {
         this.catalog = catalog;
         this.listed = listed;
+        this.named = named;
     }
 
-    /** @param listed whether a path is covered, with everything below it */
-    public static SortedSet<String> between(Catalog catalog, Value before, Value after, Predicate<String> listed) {
-        UnlistedUpdates updates = new UnlistedUpdates(catalog, listed);
-        updates.compare("", Canonical.of(before), Canonical.of(after));
+    /**
+     * @param listed whether a path is covered, with everything below it
+     * @param named whether the keys directly below a path may be named. Otherwise the result has that path, because a
+     *     map's keys may be secrets.
+     */
+    public static SortedSet<String> between(
+            Catalog catalog, Value before, Value after, Predicate<String> listed, Predicate<String> named) {
+        UnlistedUpdates updates = new UnlistedUpdates(catalog, listed, named);
+        updates.compare("", "", Canonical.of(before), Canonical.of(after));
         return updates.found;
     }
 
@@ -48,18 +56,19 @@ public final class UnlistedUpdates {
                 || DESCRIPTIONS.matcher(path).matches();
     }
 
-    private void compare(String path, Value before, Value after) {
+    /** @param shown the part of the path that may be named */
+    private void compare(String path, String shown, Value before, Value after) {
         if (before.equals(after) || isCovered(path)) {
             return;
         }
         if (both(Value.Fields.class, before, after)) {
-            compareFields(path, fields(before), fields(after));
+            compareFields(path, shown, fields(before), fields(after));
         } else if (both(Value.Many.class, before, after)) {
-            compareItems(path, items(before), items(after));
+            compareItems(path, shown, items(before), items(after));
         } else if (json(before).isPresent() && json(after).isPresent()) {
-            compare(path, json(before).orElseThrow(), json(after).orElseThrow());
+            compare(path, shown, json(before).orElseThrow(), json(after).orElseThrow());
         } else {
-            found.add(path);
+            found.add(shown);
         }
     }
 
@@ -67,29 +76,41 @@ public final class UnlistedUpdates {
         return value.plain().flatMap(catalog::document).map(Canonical::of);
     }
 
-    private void compareFields(String path, Map<String, Value> before, Map<String, Value> after) {
+    private void compareFields(String path, String shown, Map<String, Value> before, Map<String, Value> after) {
         Set<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
+        boolean open = path.isEmpty() || (shown.equals(path) && named.test(path));
         names.forEach(name -> compare(
                 AttributePath.below(path, name),
+                open ? AttributePath.below(path, name) : shown,
                 before.getOrDefault(name, Value.nothing()),
                 after.getOrDefault(name, Value.nothing())));
     }
 
     /** Items that stay are left out, and the others are compared in order. */
-    private void compareItems(String path, List<Value> before, List<Value> after) {
+    private void compareItems(String path, String shown, List<Value> before, List<Value> after) {
         List<Value> old =
                 Unmatched.places(before, after).stream().map(before::get).toList();
         List<Value> now =
                 Unmatched.places(after, before).stream().map(after::get).toList();
-        // Only the order changes, or a block has its meaning by being there, as in `basic {}`.
-        if (Stream.concat(old.stream(), now.stream()).allMatch(Value::isEmpty)) {
-            found.add(path);
+        // The order changes, or a block has its meaning by being there, as in `basic {}`.
+        if (!staying(before, after).equals(staying(after, before))
+                || Stream.concat(old.stream(), now.stream()).allMatch(Value::isEmpty)) {
+            found.add(shown);
             return;
         }
         for (int i = 0; i < Math.max(old.size(), now.size()); i++) {
-            compare(path, i < old.size() ? old.get(i) : Value.nothing(), i < now.size() ? now.get(i) : Value.nothing());
+            compare(
+                    path,
+                    shown,
+                    i < old.size() ? old.get(i) : Value.nothing(),
+                    i < now.size() ? now.get(i) : Value.nothing());
         }
+    }
+
+    /** The items that the other list has too, in the order of their first occurrence. */
+    private static List<Value> staying(List<Value> items, List<Value> others) {
+        return items.stream().filter(new HashSet<>(others)::contains).distinct().toList();
     }
 
     private static boolean both(Class<? extends Value> kind, Value before, Value after) {

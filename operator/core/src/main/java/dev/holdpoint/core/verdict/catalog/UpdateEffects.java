@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the catalog knows about the effects of a type's attributes, beyond its protections.
@@ -27,6 +28,11 @@ public record UpdateEffects(Set<String> routine, Set<String> watched, List<Disru
     /** Whether exactly this path is listed. */
     public boolean understands(String path) {
         return routine.contains(path) || watched.contains(path);
+    }
+
+    /** Whether a listed path lies below this one, whose keys are then the provider's names. */
+    public boolean listsBelow(String path) {
+        return Stream.concat(routine.stream(), watched.stream()).anyMatch(it -> it.startsWith(path + "."));
     }
 
     UpdateEffects withRoutine(List<String> more) {

@@ -1,8 +1,6 @@
 package dev.holdpoint.core.verdict.check;
 
 import dev.holdpoint.core.plan.Effect;
-import dev.holdpoint.core.plan.Marks;
-import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Rule;
@@ -79,7 +77,8 @@ final class GuardedUpdate implements Check {
                 path -> one.facts().traits().effects().understands(path)
                         || one.facts().protections().get(path) instanceof SafeSide.Only
                         || harmful.contains(path)
-                        || seen.isComputed(one, path));
+                        || seen.isComputed(one, path),
+                one.facts().traits().effects()::listsBelow);
     }
 
     /** The keys inside a sensitive attribute may be the secret. */
@@ -100,7 +99,7 @@ final class GuardedUpdate implements Check {
         return Stream.concat(Stream.of(one.action()), seen.traced().shown(one.action()))
                 .flatMap(it -> Stream.of(it.before(), it.after()))
                 .flatMap(side -> side.at(attribute).stream())
-                .anyMatch(value -> value instanceof Value.Secret || Marks.hides(value));
+                .anyMatch(value -> !value.equals(value.bare()));
     }
 
     private static Finding finding(ClassifiedChange one, List<String> paths, GuardMatches.Lien lien) {

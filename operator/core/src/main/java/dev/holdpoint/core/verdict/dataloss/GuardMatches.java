@@ -91,7 +91,7 @@ public final class GuardMatches {
                                 .flatMap(this::configured));
     }
 
-    /** All guards of the resource, at any of its addresses, and of the resource that it configures. Its own come first. */
+    /** All guards of the resource, at any of its addresses, and of the resource that it configures before or afterwards. Its own come first. */
     public Stream<Lien> reaching(ClassifiedChange one) {
         Stream<Lien> own = covering(one)
                 .map(guard -> new Lien(
@@ -102,8 +102,9 @@ public final class GuardMatches {
                         true));
         CloudTarget same = new CloudTarget.Same(CloudResource.of(seen.terms().catalog(), one));
         Stream<Lien> configured = one.facts().link().stream()
-                .filter(link -> !one.action().after().at(link).getFirst().isEmpty())
-                .map(link -> CloudTarget.linked(seen, one, link, one.action().after()))
+                .flatMap(link -> Stream.of(one.action().before(), one.action().after())
+                        .filter(values -> !values.at(link).getFirst().isEmpty())
+                        .map(values -> CloudTarget.linked(seen, one, link, values)))
                 .flatMap(target -> configured(new Harms.Aimed(target, List.of())));
         return Stream.of(own, duplicates(one, new Harms.Aimed(same, List.of())), configured)
                 .flatMap(liens -> liens.sorted(STRICTEST));

@@ -63,7 +63,29 @@ public final class Wipes {
                 .filter(name -> !(name instanceof Value.Unknown && NewTargets.isNew(seen, one, wipe.target())))
                 .map(name -> new Harms.Aimed(
                         CloudTarget.wiped(seen, one, wipe.target(), name),
-                        List.of(name instanceof Value.Unknown ? harm.possibly() : harm)));
+                        List.of(isCertain(wipe, after, name) ? harm : harm.possibly())));
+    }
+
+    /** Whether the plan shows the conditions, the target's name, and for a short name the ids beside it, such as its project's. */
+    private static boolean isCertain(Wipe wipe, Value resource, Value name) {
+        int dot = wipe.target().lastIndexOf('.');
+        Stream<Value> place =
+                dot < 0 || name.plain().filter(it -> it.contains("/")).isPresent()
+                        ? Stream.empty()
+                        : resource.at(wipe.target().substring(0, dot)).stream().flatMap(Wipes::ids);
+        Stream<Value> conditions = wipe.when().keySet().stream().flatMap(path -> resource.at(path).stream());
+        return Stream.of(Stream.of(name), conditions, place)
+                .flatMap(it -> it)
+                .noneMatch(Value.Unknown.class::isInstance);
+    }
+
+    private static Stream<Value> ids(Value block) {
+        if (block instanceof Value.Many(var items)) {
+            return items.stream().flatMap(Wipes::ids);
+        }
+        return block instanceof Value.Fields(var fields)
+                ? fields.keySet().stream().filter(key -> key.endsWith("_id")).map(fields::get)
+                : Stream.empty();
     }
 
     private static List<Value> targets(Wipe wipe, Value resource) {
