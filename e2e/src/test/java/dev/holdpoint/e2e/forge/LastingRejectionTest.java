@@ -180,7 +180,7 @@ class LastingRejectionTest extends OnBusyStacks {
         assertThat(comment())
                 .contains(
                         "`ben` rejected an earlier revision",
-                        "the plan shows the same changes",
+                        "the plan no longer acts on module.tags.terraform_data.tags",
                         "`holdpoint withdraw " + number + "`");
         assertThat(hosted.comments(number)).anyMatch(it -> it.contains("The review by `ben` does not count"));
 

@@ -253,6 +253,7 @@ final class SeveralStacks {
         hosted.advance(Duration.ofSeconds(2));
         controller.watch().look();
         attestor.watch().look();
+        attestor.recordRequests();
         controller.tendPlanQueue();
         List.of(controller.reconciler(), attestor.reconciler(), controller.pullRequests())
                 .forEach(this::reconcile);

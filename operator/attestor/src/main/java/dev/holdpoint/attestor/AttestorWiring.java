@@ -55,6 +55,7 @@ import java.util.function.Function;
 public final class AttestorWiring {
     private final ChangeReconciler reconciler;
     private final ReviewReader reviews;
+    private final PauseRecorder pauses;
     private final RunApi desk;
     private final ChangePoller watch;
 
@@ -107,8 +108,7 @@ public final class AttestorWiring {
         holds.add(new StateCopyHold(copier, copying, ports.clock(), ports.steady()));
         // Last, because it may take a backup.
         holds.add(new RecoveryPointHold(recoveryPoints, ports.clock(), this::wake));
-        PauseRecorder pauses =
-                new PauseRecorder(parts.lister(), ports, ledgers, repository -> watch().polled(repository));
+        this.pauses = new PauseRecorder(parts.lister(), ports, ledgers, repository -> watch().polled(repository));
         Role role = new AttestRole(
                 new LedgerWriter.Parts(
                         parts,
@@ -225,6 +225,11 @@ public final class AttestorWiring {
     /** Polls the forges once, and wakes the changes whose pull requests were updated. */
     public void pollForges() {
         reviews.poll();
+    }
+
+    /** Records the pauses and withdrawals that the last poll of Git found. */
+    public void recordRequests() {
+        pauses.run();
     }
 
     /** Polls Git and the forges early, after a webhook. Returns at once. */

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -65,8 +66,9 @@ public final class VoteCommand extends CliCommand {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "how long to wait until the ledger has a rejection (default: ${DEFAULT-VALUE})")
-    private int timeout = 15;
+            description =
+                    "how long to wait for the ledger (default: 15 for reject, and 120 for withdraw without a plan)")
+    private Integer timeout;
 
     /** @param decision approve, reject or withdraw */
     public VoteCommand(String decision) {
@@ -90,7 +92,10 @@ public final class VoteCommand extends CliCommand {
     protected int run() {
         TagSigner signer = signing.signer(user);
         ChangeResolver resolver = ChangeResolver.of(signer.remote(), terminal);
-        RejectionReceipt receipt = new RejectionReceipt(signer, terminal, Duration.ofSeconds(timeout));
+        RejectionReceipt receipt = new RejectionReceipt(
+                signer,
+                terminal,
+                Duration.ofSeconds(Objects.requireNonNullElse(timeout, decision.equals("reject") ? 15 : 120)));
         Map<ChangeId, Published> previews;
         try {
             previews = previews(signer.remote(), resolver);
