@@ -10,6 +10,7 @@ import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.round.RoundReader;
@@ -55,6 +56,10 @@ class AttestObserverTest {
     private void planMadeAt(String ledgerHead) {
         InfrastructurePlan plan = world.plan(change, "a plan");
         plan.getSpec().ledger = ledgerHead;
+        ChangeContext context = world.context(change);
+        plan.getSpec().inputs = RoundReader.inputs(
+                        context, world.branches().of(context).standing().orElseThrow(), plan)
+                .hex();
         world.kube.client().resource(plan).update();
     }
 

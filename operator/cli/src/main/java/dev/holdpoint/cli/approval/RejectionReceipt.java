@@ -6,10 +6,13 @@ import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.approval.Person;
+import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.OrderReleases;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Tells a person whether their rejection counts, by what the ledger says. */
@@ -22,9 +25,12 @@ record RejectionReceipt(TagSigner signer, UserTerminal terminal, Duration timeou
      * @throws UserError if there is none
      */
     List<CombinedStatement.Section> allowed(List<CombinedStatement.Section> rounds) {
-        Person person = signer.remote()
-                .roster()
-                .flatMap(roster -> roster.person(signer.person()))
+        Optional<Roster> roster = signer.remote().roster();
+        if (roster.isEmpty()) {
+            return rounds;
+        }
+        Person person = roster.get()
+                .person(signer.person())
                 .orElseThrow(() -> UserError.refused(
                         signer.person() + " is not on the roster, so a rejection would not count; nothing was pushed"));
         List<CombinedStatement.Section> allowed = rounds.stream()
@@ -50,6 +56,11 @@ record RejectionReceipt(TagSigner signer, UserTerminal terminal, Duration timeou
     void confirm(List<CombinedStatement.Section> rounds) {
         List<ApprovalStatement> statements =
                 rounds.stream().map(CombinedStatement.Section::statement).toList();
+        if (!signer.remote().has(RefNames.LEDGER)) {
+            terminal.note(
+                    "The repository has no ledger yet, so the rejection is not recorded. Nothing is applied before the attestor has read your tag.");
+            return;
+        }
         History first = signer.remote().ledger();
         List<String> released = statements.stream()
                 .filter(it -> OrderReleases.of(first, it.subject().uid()).isPresent()

@@ -5,6 +5,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.ChangeResolver;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.WithdrawalRequest;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.Rejections;
@@ -23,6 +24,9 @@ record RejectionWithdrawal(TagSigner signer, RejectionReceipt receipt) {
      * @return false if the ledger has no rejection of them by this person
      */
     boolean of(List<String> given) {
+        if (!signer.remote().has(RefNames.LEDGER)) {
+            return false;
+        }
         History ledger = signer.remote().ledger();
         List<RevisionChain> chains = given.stream()
                 .map(RejectionWithdrawal::chain)

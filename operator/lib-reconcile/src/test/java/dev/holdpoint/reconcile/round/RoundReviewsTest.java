@@ -107,8 +107,8 @@ class RoundReviewsTest {
                 .containsExactly(
                         new ReviewWitnessed(first, "ada", review(Decision.APPROVE, Shop.PREVIEW, between), FIRST));
         assertThat(toRecord(review(Decision.REJECT, OTHER, between)))
-                .containsExactly(
-                        new ReviewWitnessed(first, "ada", review(Decision.REJECT, Shop.PREVIEW, between), FIRST));
+                .as("a rejection counts in the current round, whatever its commit")
+                .isEmpty();
         assertThat(toRecord(review(Decision.APPROVE, OTHER, between)))
                 .as("another head")
                 .isEmpty();
