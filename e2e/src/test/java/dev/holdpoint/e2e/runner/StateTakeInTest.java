@@ -206,6 +206,16 @@ final class StateTakeInTest {
     }
 
     @Test
+    void the_serial_cannot_jump_beyond_what_a_recovery_can_store() throws IOException {
+        place.open("--file", file(withSerial(outside, 1_000_000)));
+
+        place.shop.control();
+
+        assertThat(place.status().phase).isEqualTo(Phase.Refused);
+        assertThat(place.status().findings.getFirst().saw).contains("must be below 1000000");
+    }
+
+    @Test
     void the_command_explains_bad_input_and_uploads_nothing() throws IOException {
         String lineage = StateHead.read(outside.getBytes(UTF_8)).orElseThrow().lineage();
         assertFails(Exit.REFUSED, "has the lineage another", "--file", file(outside.replace(lineage, "another")));

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "After `pause`, no further apply starts until somebody runs `resume`. A running apply, plans and approvals go on. Anyone who may"
                     + " approve the stack can sign either. Needs a clone, but no cluster.",
-            "`resume STACK` also ends the wait for the pull request that a take-in named.",
+            "On a stack that is not paused, `resume STACK` ends the wait for the pull request that a take-in named.",
             "Exit 0 when the ledger has the request; 2 for bad input; 4 when you may not ask; 5 when it is not recorded yet; 6 when the"
                     + " remote does not let you push."
         })
@@ -69,7 +69,7 @@ public final class PauseCommand extends CliCommand {
                 && stacks.stream()
                         .allMatch(it -> new Interventions(before).pause(it).isEmpty())) {
             terminal.say((isAll() ? "No stack is paused." : "The stack " + stack + " is not paused."));
-            sayAwaited(awaited);
+            sayAwaited(awaited, before);
             return Exit.DONE;
         }
         InterventionRequest request = new InterventionRequest(action, stack, before.head(), reason);
@@ -95,7 +95,7 @@ public final class PauseCommand extends CliCommand {
             terminal.say("Plans and approvals go on. To continue, run: " + CommandText.resume(stack)
                     + options.signing.flags());
         } else {
-            sayAwaited(awaited);
+            sayAwaited(awaited, after);
         }
         return Exit.DONE;
     }
@@ -108,12 +108,12 @@ public final class PauseCommand extends CliCommand {
         return awaited;
     }
 
-    /** Only a resume that names the stack ends that wait. */
-    private void sayAwaited(Map<String, Set<Long>> awaited) {
+    /** Only a resume that names the stack, and ends nothing else, ends that wait. */
+    private void sayAwaited(Map<String, Set<Long>> awaited, History now) {
         awaited.forEach((name, numbers) -> {
             String pulls = numbers.stream().map(it -> "pull request " + it).collect(Collectors.joining(" and "));
             terminal.say(
-                    isAll()
+                    !new TakeIns(now).awaited(name).isEmpty()
                             ? "After its take-in, " + name + " still waits for " + pulls + ". To end that wait, run: "
                                     + CommandText.resume(name) + options.signing.flags()
                             : name + " no longer waits for " + pulls

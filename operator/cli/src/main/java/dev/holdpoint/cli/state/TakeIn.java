@@ -12,6 +12,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.ports.backend.BackendStore;
 import dev.holdpoint.ports.backend.S3Backend;
+import dev.holdpoint.review.derive.ImportDerivation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -65,6 +66,7 @@ record TakeIn(RestoreSource source, byte[] upload) {
                 .orElse(RestoreSource.ABSENT);
         source.outsideSerial = outside.filter(it -> isOfStack(request, it))
                 .map(it -> it.state().serial())
+                .filter(serial -> !options.discard || serial < ImportDerivation.MAX_SERIAL)
                 .orElse(null);
         source.discard = options.discard ? true : null;
         source.skipPlan = options.skipPlan ? true : null;

@@ -37,24 +37,31 @@ public record TakeIns(History history) {
     /** The same after these first entries. */
     public SortedSet<Long> awaited(String stack, List<Proven> entries) {
         Map<String, SortedSet<Long>> awaited = new HashMap<>();
-        entries.forEach(proven -> follow(proven, awaited));
+        Set<String> stopped = new HashSet<>();
+        entries.forEach(proven -> follow(proven, awaited, stopped));
         return awaited.getOrDefault(stack, new TreeSet<>());
     }
 
     /** The numbers of the entries that the answers rest on, which a checkpoint must carry. */
     Set<Long> decisive() {
         Map<String, SortedSet<Long>> awaited = new HashMap<>();
+        Set<String> stopped = new HashSet<>();
         Set<Long> numbers = new HashSet<>();
         for (Proven proven : history.proven()) {
-            if (follow(proven, awaited)) {
+            if (follow(proven, awaited, stopped)) {
                 numbers.add(proven.entry().number());
             }
         }
         return numbers;
     }
 
-    /** Updates the awaited pull requests by stack, and returns whether the entry matters. */
-    private boolean follow(Proven proven, Map<String, SortedSet<Long>> awaited) {
+    /**
+     * Updates the awaited pull requests by stack, and returns whether the entry matters.
+     *
+     * @param stopped the waiting stacks that were paused since
+     */
+    private boolean follow(Proven proven, Map<String, SortedSet<Long>> awaited, Set<String> stopped) {
+        stopped.retainAll(awaited.keySet());
         Optional<Named> named = named(proven);
         if (named.isPresent()) {
             named.get()
@@ -67,9 +74,18 @@ public record TakeIns(History history) {
         if (awaited.isEmpty()) {
             return false;
         }
-        // A resume of all stacks is about a pause, and its signer may not know of this take-in.
-        if (proven.fact() instanceof Intervention entry && entry.action() == InterventionRequest.Action.RESUME) {
-            return awaited.remove(entry.stack()) != null;
+        Fact fact = proven.fact() instanceof LedgerGap gap ? gap.pause() : proven.fact();
+        if (fact instanceof Intervention entry && !entry.action().endsApply()) {
+            List<String> stacks = awaited.keySet().stream()
+                    .filter(it -> entry.coversAll() || it.equals(entry.stack()))
+                    .toList();
+            if (entry.action() == InterventionRequest.Action.PAUSE) {
+                stopped.addAll(stacks);
+            } else if (!stopped.removeAll(stacks) && !entry.coversAll()) {
+                // The signer of a resume that ends a pause, or covers all stacks, may not know of the take-in.
+                awaited.remove(entry.stack());
+            }
+            return !stacks.isEmpty();
         }
         return proven.fact() instanceof ChangeEnded end
                 && end.restoredFrom().isEmpty()

@@ -33,8 +33,12 @@ class TakeInsTest {
     }
 
     private void resume(String stack) {
+        intervene(InterventionRequest.Action.RESUME, stack);
+    }
+
+    private void intervene(InterventionRequest.Action action, String stack) {
         book.add(new Intervention(
-                InterventionRequest.Action.RESUME,
+                action,
                 "ada",
                 stack,
                 Optional.empty(),
@@ -70,6 +74,25 @@ class TakeInsTest {
         return List.of(
                 new TakeIns(book.history()),
                 new TakeIns(((Chain.Result.Sound) Chain.resume(book.entries.getLast())).history()));
+    }
+
+    @Test
+    void a_resume_that_ends_a_pause_leaves_the_wait() {
+        takeIn(12);
+        intervene(InterventionRequest.Action.PAUSE, InterventionRequest.ALL_STACKS);
+        resume(Book.STACK);
+
+        assertAwaited(12L);
+    }
+
+    @Test
+    void a_second_resume_after_a_pause_ends_the_wait() {
+        takeIn(12);
+        intervene(InterventionRequest.Action.PAUSE, Book.STACK);
+        resume(Book.STACK);
+        resume(Book.STACK);
+
+        assertAwaited();
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.holdpoint.ports.state.StateSerial;
 import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
+import dev.holdpoint.review.derive.ImportDerivation;
 import dev.holdpoint.review.derive.RestoreFindings;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +23,6 @@ import java.util.Optional;
  * candidate or an outside state with a serial above the current one, so serials never fall and the replaced version stays in the history.
  */
 public final class StateRestores {
-
-    /** The StackState CRD lets a serial rise by this much. */
-    private static final long MAX_RISE = 1_000_000;
 
     private static final String NOTHING_TO_KEEP = "the cluster has no state of this stack to keep";
 
@@ -118,10 +116,13 @@ public final class StateRestores {
         if (restored.length > StateStore.MAX_STATE) {
             return Optional.of("with its new serial the state is larger than " + (StateStore.MAX_STATE >> 20) + " MiB");
         }
-        if (current(context)
-                .filter(now -> nextSerial(context) - now.serial > MAX_RISE)
-                .isPresent()) {
-            return Optional.of("the outside state's serial is more than " + MAX_RISE + " above the current one");
+        // A recovery stores the state as the stack's first, so it could never bring back a higher serial.
+        if (nextSerial(context)
+                > Math.max(
+                        ImportDerivation.MAX_SERIAL,
+                        current(context).map(now -> now.serial).orElse(0L) + 1)) {
+            return Optional.of("the outside state's serial must be below " + ImportDerivation.MAX_SERIAL
+                    + "; lower \"serial\" in a copy, and take that in with `--file`");
         }
         String lineage = StateHead.read(restored).map(StateHead::lineage).orElse("");
         return current(context)

@@ -47,7 +47,7 @@ public final class ImportDerivation {
     public static final String NOT_A_STATE = "the upload is not a state file of format version 4";
 
     /** The highest first serial that the StackState CRD accepts. */
-    private static final long MAX_SERIAL = 1_000_000;
+    public static final long MAX_SERIAL = 1_000_000;
 
     /** What the StackState CRD and APPROVE.txt can contain. The engines generate a UUID. */
     private static final Pattern LINEAGE = Pattern.compile("[A-Za-z0-9._-]{1,64}");
