@@ -118,6 +118,13 @@ groups:
     annotations:
       summary: The state of the stack {{ $labels.stack }} cannot be copied off the cluster, so its applies wait.
       description: Read the condition StateCopied in `kubectl describe infrastructurestack {{ $labels.stack }}`.
+  - alert: HoldpointBackendHeld
+    expr: max by (stack) (holdpoint_stack_backend_held) > 0
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: The S3 backend of the stack {{ $labels.stack }} is not current or not under Holdpoint's lock, so its applies wait.
+      description: Read the condition BackendKept in `kubectl describe infrastructurestack {{ $labels.stack }}`.
   - alert: HoldpointRestoreDrillFailed
     expr: max by (stack) (holdpoint_stack_restore_drill_failed) > 0
     for: 15m

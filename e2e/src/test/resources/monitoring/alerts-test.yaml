@@ -94,6 +94,17 @@ tests:
     - {labels: '{alertname="HoldpointStackDrifted",stack="shop"}', value: 1}
     - {labels: '{alertname="HoldpointDriftUnknown",stack="web"}', value: 1}
 
+- name: a held backend is reported within five minutes, and one failed request is not
+  interval: 1m
+  input_series:
+  - {series: 'holdpoint_stack_backend_held{stack="shop"}', values: '1x10'}
+  - {series: 'holdpoint_stack_backend_held{stack="web"}', values: '0 0 0 1 0x6'}
+  promql_expr_test:
+  - expr: 'count by (alertname, stack) (ALERTS{alertstate="firing", stack!=""})'
+    eval_time: 3m
+    exp_samples:
+    - {labels: '{alertname="HoldpointBackendHeld",stack="shop"}', value: 1}
+
 - name: lasting failures of copies and drills are reported, and a short outage of the bucket is not
   interval: 1m
   input_series:

@@ -17,21 +17,21 @@ import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** A versioned bucket and a lock table in moto, on loopback, with an administrator's clients. */
-final class MotoBackends implements AutoCloseable {
-    static final String BUCKET = "team-states";
-    static final String TABLE = "team-locks";
-    static final Map<String, String> BOTH_LOCKS = Map.of("use_lockfile", "true", "dynamodb_table", TABLE);
+public final class MotoBackends implements AutoCloseable {
+    public static final String BUCKET = "team-states";
+    public static final String TABLE = "team-locks";
+    public static final Map<String, String> BOTH_LOCKS = Map.of("use_lockfile", "true", "dynamodb_table", TABLE);
 
     private final MotoAccount account = new MotoAccount();
 
-    final URI endpoint = account.endpoint;
-    final S3Client s3 = account.client(S3Client.builder()
+    public final URI endpoint = account.endpoint;
+    public final S3Client s3 = account.client(S3Client.builder()
             .forcePathStyle(true)
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .serviceConfiguration(it -> it.chunkedEncodingEnabled(false)));
     final DynamoDbClient dynamo = account.client(DynamoDbClient.builder());
 
-    MotoBackends() throws IOException {
+    public MotoBackends() throws IOException {
         s3.createBucket(it -> it.bucket(BUCKET));
         s3.putBucketVersioning(it -> it.bucket(BUCKET).versioningConfiguration(on -> on.status("Enabled")));
         dynamo.createTable(it -> it.tableName(TABLE)
@@ -46,7 +46,7 @@ final class MotoBackends implements AutoCloseable {
                         .build()));
     }
 
-    S3Backend backend(String key, Map<String, String> more) {
+    public S3Backend backend(String key, Map<String, String> more) {
         Map<String, String> config = new HashMap<>(Map.of(
                 "bucket",
                 BUCKET,
@@ -64,7 +64,7 @@ final class MotoBackends implements AutoCloseable {
         return new S3Backend(config, "default", Optional.empty());
     }
 
-    static BackendStore open(S3Backend backend) {
+    public static BackendStore open(S3Backend backend) {
         return new S3BackendStore(backend, BucketLogin.keys("none", "none"));
     }
 

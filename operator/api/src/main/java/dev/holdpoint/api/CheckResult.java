@@ -22,4 +22,8 @@ public final class CheckResult {
     @Size(max = MAX_TEXT)
     @JsonPropertyDescription("What to do, unless the test passed.")
     public String remedy;
+
+    @Size(max = 32)
+    @JsonPropertyDescription("Set to backend on the test that plans cannot read the state object of spec.backend.")
+    public String test;
 }

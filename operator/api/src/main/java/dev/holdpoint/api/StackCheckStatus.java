@@ -29,4 +29,7 @@ public final class StackCheckStatus {
     @Size(max = MAX_RESULTS)
     @JsonPropertyDescription("One entry for each test.")
     public List<CheckResult> results;
+
+    @JsonPropertyDescription("The version of the stack that was checked.")
+    public Long version;
 }

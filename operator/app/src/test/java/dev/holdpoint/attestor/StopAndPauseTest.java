@@ -17,6 +17,9 @@ import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.RosterContent;
+import dev.holdpoint.core.backend.BackendMode;
+import dev.holdpoint.core.ledger.BackendHistory;
+import dev.holdpoint.core.ledger.BackendRecorded;
 import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
@@ -320,6 +323,20 @@ class StopAndPauseTest {
 
     private String comment() {
         return new PullRequestText(shop.change()).comment("", Optional.empty(), "", "", 65_536);
+    }
+
+    @Test
+    void a_stack_that_is_not_paused_can_be_resumed_after_its_backend_lost_the_lock() {
+        assertThat(run(new PauseCommand(nobody(), false), "ada", Shop.STACK).text())
+                .contains("is not paused");
+        History lost = world.git.append(new BackendRecorded(
+                Shop.STACK, "s3://states/shop", List.of(), BackendMode.LOCK_LOST, Optional.empty()));
+        assertThat(new BackendHistory(lost.proven()).isLost(Shop.STACK)).isTrue();
+
+        pause(false, "ada", Shop.STACK);
+
+        assertThat(new BackendHistory(world.git.append().proven()).isLost(Shop.STACK))
+                .isFalse();
     }
 
     private Said stop(String person, String... words) {

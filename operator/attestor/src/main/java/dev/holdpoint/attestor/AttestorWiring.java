@@ -2,6 +2,9 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.attestor.backend.BackendDependencies;
+import dev.holdpoint.attestor.backend.BackendKeeper;
+import dev.holdpoint.attestor.backend.BackendSchedule;
 import dev.holdpoint.attestor.checkpoints.CheckpointSchedule;
 import dev.holdpoint.attestor.checkpoints.CheckpointWriter;
 import dev.holdpoint.attestor.copies.CopyDependencies;
@@ -59,6 +62,16 @@ public final class AttestorWiring {
     private final RunApi desk;
     private final ChangePoller watch;
 
+    /** An attestor without an adapter for backends, where a stack with {@code spec.backend} applies nothing. */
+    public AttestorWiring(
+            RoleDependencies parts,
+            Function<ChangeRepository, Ledger> ledgers,
+            PendingSettings pendingSettings,
+            RecoveryPointLookups recoveryPoints,
+            Optional<CopyDependencies> copies) {
+        this(parts, ledgers, pendingSettings, recoveryPoints, copies, Optional.empty());
+    }
+
     /**
      * @param ledgers that can append, with the attestor's key
      * @param pendingSettings says which settings are to be recorded
@@ -69,7 +82,8 @@ public final class AttestorWiring {
             Function<ChangeRepository, Ledger> ledgers,
             PendingSettings pendingSettings,
             RecoveryPointLookups recoveryPoints,
-            Optional<CopyDependencies> copies) {
+            Optional<CopyDependencies> copies,
+            Optional<BackendDependencies> backends) {
         Ports ports = parts.ports();
         Changes changes = new Changes(parts.client());
         ChangeBranch branches =
@@ -103,6 +117,10 @@ public final class AttestorWiring {
         holds.add(new ProviderHold(parts.forges(), ports.clock()));
         holds.add(new StagingHold(changes, ports.clock()));
         holds.add(new BranchRulesHold(reviews::observed, changes, ports.clock()));
+        BackendKeeper keeper = new BackendKeeper(backends, parts, ledgers, repository -> watch().polled(repository));
+        Executor writingBack =
+                task -> Thread.ofPlatform().daemon().name("backends").start(task);
+        holds.add(new BackendHold(keeper, writingBack, ports.clock(), ports.steady()));
         StateCopier copier = new StateCopier(copies, parts.client(), ports.clock());
         Executor copying = task -> Thread.ofPlatform().daemon().name("copies").start(task);
         holds.add(new StateCopyHold(copier, copying, ports.clock(), ports.steady()));
@@ -185,6 +203,8 @@ public final class AttestorWiring {
                                 ports.steady(),
                                 copier,
                                 copying)),
+                new Housekeeping.Task(
+                        "backends", new BackendSchedule(parts.lister(), keeper, ports.steady(), writingBack)),
                 new Housekeeping.Task("versions", expiry),
                 new Housekeeping.Task(
                         "checkpoints",

@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /**
@@ -23,6 +24,9 @@ public interface Telemetry {
 
     /** The state copies of all stacks that have them, whenever that list changes. */
     default void stateCopies(List<CopyHealth> stacks) {}
+
+    /** By stack with a backend, whether that backend holds its applies. */
+    default void heldBackends(Map<String, Boolean> stacks) {}
 
     /** A notification was posted to the webhook. */
     default void notification(boolean delivered) {}

@@ -36,6 +36,7 @@ import dev.holdpoint.kubernetes.storage.KubePlans;
 import dev.holdpoint.kubernetes.storage.KubeStateStore;
 import dev.holdpoint.ports.AdmissionHealth;
 import dev.holdpoint.ports.ModuleDownloader;
+import dev.holdpoint.ports.backend.BackendStores;
 import dev.holdpoint.ports.git.RefMove;
 import dev.holdpoint.ports.state.Cipher;
 import dev.holdpoint.ports.state.StateHead;
@@ -100,6 +101,9 @@ public final class ShopWorld implements AutoCloseable {
 
     /** The Secrets that stacks name. */
     public final MemorySecrets secrets = new MemorySecrets();
+
+    /** How the attestor reaches the backends of stacks. */
+    public Optional<BackendStores> backends = Optional.empty();
 
     /** What the roles' clock shows. */
     public Instant now = Shop.NOW;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.holdpoint.api.AccountsSpec;
 import dev.holdpoint.api.AgentSpec;
 import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.BackendArgument;
+import dev.holdpoint.api.BackendSpec;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
@@ -128,6 +130,22 @@ public final class Shop {
 
     public SshPrivateKey key(String name) {
         return keys.get(name);
+    }
+
+    /** An S3 backend with these arguments. */
+    public static BackendSpec backend(Map<String, String> config) {
+        BackendSpec spec = new BackendSpec();
+        spec.type = "s3";
+        spec.config = config.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(entry -> {
+                    BackendArgument argument = new BackendArgument();
+                    argument.name = entry.getKey();
+                    argument.value = entry.getValue();
+                    return argument;
+                })
+                .toList();
+        return spec;
     }
 
     /** The private half of one of the shop's keys. */

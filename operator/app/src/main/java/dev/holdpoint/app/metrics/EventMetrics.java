@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -97,6 +98,11 @@ final class EventMetrics implements Telemetry {
     @Override
     public void stateCopies(List<CopyHealth> stacks) {
         copies.update(stacks);
+    }
+
+    @Override
+    public void heldBackends(Map<String, Boolean> stacks) {
+        copies.updateBackends(stacks);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.holdpoint.app.credentials.RoleCredentials;
 import dev.holdpoint.app.credentials.RoleFiles;
 import dev.holdpoint.attestor.AttestorWiring;
 import dev.holdpoint.attestor.RecoveryPointLookups;
+import dev.holdpoint.attestor.backend.BackendDependencies;
 import dev.holdpoint.aws.recovery.AwsRecoveryPoints;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.ports.run.RunEndpoint;
@@ -38,7 +39,8 @@ public final class AttestorCommand extends RoleCommand {
                 RecoveryPointLookups.inBackground(
                         () -> AwsRecoveryPoints.ofPod(System.getenv()),
                         parts.ports().steady()),
-                Optional.of(RoleCopyStores.dependencies(parts.client(), files, credentials, signer)));
+                Optional.of(RoleCopyStores.dependencies(parts.client(), files, credentials, signer)),
+                Optional.of(new BackendDependencies(new RoleCopyStores(credentials, System.getenv()), signer)));
         return new Working(
                 Map.of("changes", attestor.reconciler()),
                 parts.ports(),

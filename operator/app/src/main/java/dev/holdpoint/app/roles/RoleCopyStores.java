@@ -5,11 +5,15 @@ import dev.holdpoint.app.credentials.CredentialEntry;
 import dev.holdpoint.app.credentials.RoleCredentials;
 import dev.holdpoint.app.credentials.RoleFiles;
 import dev.holdpoint.attestor.copies.CopyDependencies;
+import dev.holdpoint.aws.backend.S3BackendStore;
 import dev.holdpoint.aws.copies.BucketLogin;
 import dev.holdpoint.aws.copies.S3CopyStore;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.kubernetes.storage.KubeStateVersions;
 import dev.holdpoint.kubernetes.storage.KubeStoredStates;
+import dev.holdpoint.ports.backend.BackendStore;
+import dev.holdpoint.ports.backend.BackendStores;
+import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.ports.copies.CopyArchive;
 import dev.holdpoint.ports.copies.CopyStore;
 import dev.holdpoint.ports.copies.CopyStores;
@@ -20,11 +24,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The attestor's client for each repository's bucket. It is built on first use, and again when settings or key change. */
-final class RoleCopyStores implements CopyStores {
+/** The attestor's clients for buckets. That of a repository's copies is built on first use, and again when settings or key change. */
+final class RoleCopyStores implements CopyStores, BackendStores {
     private final RoleCredentials credentials;
     private final Map<String, String> environment;
     private final Map<String, Opened> stores = new HashMap<>();
+
+    private BucketLogin role;
 
     private record Opened(String settings, Optional<CredentialEntry.BucketKey> key, CopyStore store) {}
 
@@ -52,11 +58,26 @@ final class RoleCopyStores implements CopyStores {
         String settings = repository.getMetadata().getUid() + " " + repository.getSpec().version;
         Opened known = stores.get(repository.getMetadata().getName());
         if (known == null || !known.settings().equals(settings) || !known.key().equals(key)) {
-            BucketLogin login = key.map(it -> BucketLogin.keys(it.id(), it.secret()))
-                    .orElseGet(() -> BucketLogin.fromEnvironment(environment, entry.noCopiesKey()));
-            known = new Opened(settings, key, new S3CopyStore(repository.getSpec().stateCopies, login));
+            known = new Opened(settings, key, new S3CopyStore(repository.getSpec().stateCopies, login(entry, key)));
             stores.put(repository.getMetadata().getName(), known);
         }
         return known.store();
+    }
+
+    @Override
+    public BackendStore open(ChangeRepository repository, S3Backend backend) {
+        CredentialEntry entry = credentials.entry(repository);
+        return new S3BackendStore(backend, login(entry, entry.copiesKey()));
+    }
+
+    /** A role's login is shared, because it keeps its session until that expires. */
+    private synchronized BucketLogin login(CredentialEntry entry, Optional<CredentialEntry.BucketKey> key) {
+        if (key.isPresent()) {
+            return BucketLogin.keys(key.get().id(), key.get().secret());
+        }
+        if (role == null) {
+            role = BucketLogin.fromEnvironment(environment, entry.noCopiesKey());
+        }
+        return role;
     }
 }

@@ -9,6 +9,10 @@ import dev.holdpoint.api.CloudVariable;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.api.ProviderSpec;
+import dev.holdpoint.api.SecretValue;
+import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.api.StackSecrets;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.state.StateCli;
@@ -22,6 +26,7 @@ import dev.holdpoint.ports.run.RunInputs;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.ports.run.StackCheck;
+import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.DriftShop;
 import dev.holdpoint.reconcile.Lister;
@@ -38,8 +43,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -180,6 +187,57 @@ final class DoctorStackTest {
         assertThat(doctor("--stack", "../x").exit()).isEqualTo(Exit.BAD_INPUT);
         assertThat(doctor("--stack", "other").output()).contains("there is no stack 'other'");
         assertThat(doctor("--stack", Shop.STACK, "--workstation").exit()).isEqualTo(Exit.BAD_INPUT);
+    }
+
+    @Test
+    void a_stack_whose_write_back_waits_is_checked_once_for_each_version() throws Exception {
+        awaitWriteBack(spec -> {});
+        podReports(StackCheck.ofBackend(StackCheck.passed("denied")));
+
+        checker.answerRequests();
+        checker.answerRequests();
+
+        assertThat(given)
+                .singleElement()
+                .satisfies(it -> assertThat(it.environment())
+                        .containsEntry(StackCheck.BACKEND, "https://states.s3.eu-west-1.amazonaws.com/shop"));
+        assertThat(StackCheck.backendDenied(stack(), 2)).contains(true);
+        assertThat(StackCheck.backendDenied(stack(), 3)).isEmpty();
+    }
+
+    @Test
+    void a_key_that_the_check_run_does_not_get_cannot_pass() throws Exception {
+        awaitWriteBack(spec -> {
+            SecretValue key = new SecretValue();
+            key.name = "AWS_ACCESS_KEY_ID";
+            key.secret = "aws";
+            key.key = "id";
+            spec.secrets = new StackSecrets();
+            spec.secrets.planEnv = List.of(key);
+        });
+        podReports(StackCheck.passed("DNS"));
+
+        checker.answerRequests();
+
+        assertThat(given.getFirst().environment()).doesNotContainKey(StackCheck.BACKEND);
+        assertThat(StackCheck.backendDenied(stack(), 2)).contains(false);
+        assertThat(stack().getStatus().check.results).anyMatch(it -> it.message.contains("secrets.planEnv"));
+    }
+
+    private void awaitWriteBack(Consumer<StackSpec> edit) {
+        world.signStack(spec -> {
+            spec.backend = Shop.backend(Map.of("bucket", "states", "key", "shop", "region", "eu-west-1"));
+            edit.accept(spec);
+        });
+        InfrastructureStack stack = stack();
+        stack.setStatus(new SettingsStatus());
+        stack.getStatus().conditions = List.of(
+                new ChangeConditions.Said("BackendKept", "False", "PlanAccess", "").after(List.of(), null, world.now));
+        world.kube.client().resource(stack).updateStatus();
+    }
+
+    private InfrastructureStack stack() {
+        return world.ports().settings().stack(Shop.STACK).orElseThrow();
     }
 
     private void podReports(CheckResult... results) throws IOException {

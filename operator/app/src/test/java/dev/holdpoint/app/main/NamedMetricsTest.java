@@ -90,6 +90,7 @@ class NamedMetricsTest {
         metrics.repositories(() -> List.of(repository));
         metrics.sdk().finishedReconciliation(state, Map.of());
         Telemetry.get().stateCopies(List.of(new CopyHealth("shop", true, true)));
+        Telemetry.get().heldBackends(Map.of("shop", true));
 
         FindingStatus finding = new FindingStatus();
         finding.rule = "own-rule";

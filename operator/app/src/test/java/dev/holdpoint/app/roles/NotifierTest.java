@@ -382,6 +382,29 @@ class NotifierTest {
         assertThat(webhook.events()).containsExactly("drill-failed");
     }
 
+    @Test
+    void a_lost_backend_is_sent_at_once_and_an_outage_only_if_it_lasts() {
+        backend("Unavailable");
+        shop.run(600);
+        assertThat(webhook.attempts).hasValue(0);
+        backend("LockLost");
+        shop.run(10);
+        assertThat(webhook.events()).containsExactly("backend-held");
+        shop.restart();
+        shop.run(600);
+        assertThat(webhook.events()).hasSize(1);
+        backend("ForeignWrite");
+        shop.run(600);
+
+        assertThat(webhook.events()).containsExactly("backend-held", "backend-held");
+    }
+
+    private void backend(String reason) {
+        editStack(
+                status -> status.conditions = List.of(new ChangeConditions.Said("BackendKept", "False", reason, "held")
+                        .after(List.of(), null, shop.world.now)));
+    }
+
     private JsonNode item(int message) {
         return webhook.accepted.get(message).path("items").get(0);
     }

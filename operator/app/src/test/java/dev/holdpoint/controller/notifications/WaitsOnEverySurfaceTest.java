@@ -65,6 +65,7 @@ class WaitsOnEverySurfaceTest {
             TakeIn        | AwaitingApproval | platform  | command | Approved, waiting for the pull request of a take-in | holdpoint resume shop | ADMINISTRATOR
             Window        | AwaitingApproval | holdpoint |         | Approved, waiting for an apply window | holdpoint wait a/b |
             Staging       | AwaitingApproval | requester |         | Approved, waiting for staging | holdpoint skip-staging a/b |
+            Backend       | AwaitingApproval | platform  | command | Approved, waiting for the state backend | holdpoint resume shop | ADMINISTRATOR
             BranchRules   | AwaitingApproval | holdpoint |         | Approved, waiting for the branch rules | holdpoint wait a/b |
             StateCopy     | AwaitingApproval | platform  |         | Approved, waiting for the apply | holdpoint doctor | ADMINISTRATOR
             RecoveryPoint | AwaitingApproval | holdpoint |         | Approved, waiting for a recovery point | holdpoint wait a/b |

@@ -110,7 +110,8 @@ public final class CopySchedule implements Runnable {
             ChangeRepository repository = repositories.get(stack.getSpec().repository);
             if (repository == null) {
                 progress.remove(name);
-                CopyHealth.of(stack).ifPresent(stale -> copier.conditions().remove(name));
+                CopyHealth.of(stack)
+                        .ifPresent(stale -> copier.conditions().remove(name, CopyHealth.COPIED, CopyHealth.DRILL));
                 continue;
             }
             CopyHealth.of(stack).ifPresent(health::add);

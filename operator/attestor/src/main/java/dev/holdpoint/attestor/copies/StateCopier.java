@@ -25,7 +25,7 @@ public final class StateCopier {
     private static final Logger LOG = LoggerFactory.getLogger(StateCopier.class);
 
     private final Optional<CopyDependencies> dependencies;
-    private final CopyConditions conditions;
+    private final StackConditions conditions;
     private final Clock clock;
 
     /** Only one state is in memory at a time. */
@@ -34,11 +34,11 @@ public final class StateCopier {
     /** @param dependencies empty in a process without a store adapter, where a repository with copies applies nothing */
     public StateCopier(Optional<CopyDependencies> dependencies, KubernetesClient client, Clock clock) {
         this.dependencies = dependencies;
-        this.conditions = new CopyConditions(client, clock);
+        this.conditions = new StackConditions(client, clock);
         this.clock = clock;
     }
 
-    CopyConditions conditions() {
+    StackConditions conditions() {
         return conditions;
     }
 

@@ -6,6 +6,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.InterventionRequest.Action;
+import dev.holdpoint.core.ledger.BackendHistory;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.Interventions;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Parameters;
             "After `pause`, no further apply starts until somebody runs `resume`. A running apply, plans and approvals go on. Anyone who may"
                     + " approve the stack can sign either. Needs a clone, but no cluster.",
             "On a stack that is not paused, `resume STACK` ends the wait for the pull request that a take-in named.",
+            "After the lock of the stack's backend was removed, `resume STACK` lets Holdpoint take it again.",
             "Exit 0 when the ledger has the request; 2 for bad input; 4 when you may not ask; 5 when it is not recorded yet; 6 when the"
                     + " remote does not let you push."
         })
@@ -64,7 +66,9 @@ public final class PauseCommand extends CliCommand {
                     + Excerpt.marked(String.join(", ", known), 1000));
         }
         Map<String, Set<Long>> awaited = awaited(before, stacks);
+        boolean lostBackend = new BackendHistory(before.proven()).isLost(stack);
         if (action == Action.RESUME
+                && !lostBackend
                 && (isAll() || awaited.isEmpty())
                 && stacks.stream()
                         .allMatch(it -> new Interventions(before).pause(it).isEmpty())) {
@@ -87,6 +91,10 @@ public final class PauseCommand extends CliCommand {
                 .orElseThrow(() -> UserError.unavailable(
                         "somebody paused or resumed applies at the same moment; run the command again"));
         terminal.say(entry.words() + ".");
+        if (action == Action.RESUME && lostBackend) {
+            terminal.say("Holdpoint takes the backend's lock again once it is free. If the state was written outside"
+                    + " Holdpoint, the stack stays held until a take-in.");
+        }
         if (action == Action.PAUSE) {
             running(after, stacks)
                     .forEach(change -> terminal.say(

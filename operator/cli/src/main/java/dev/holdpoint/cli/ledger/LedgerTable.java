@@ -3,6 +3,7 @@ package dev.holdpoint.cli.ledger;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.BackendRecorded;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
@@ -79,6 +80,7 @@ final class LedgerTable {
                 "carries the entries since " + checkpoint.horizon()
                         + " and the older ones that are still needed; the rest is in commit "
                         + checkpoint.archive().substring(0, SHORT);
+            case BackendRecorded it -> it.words();
             case Intervention it ->
                 it.change()
                                 .map(change -> change.change() + " round " + change.round() + ": ")

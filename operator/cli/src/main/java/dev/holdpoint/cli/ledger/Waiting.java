@@ -9,6 +9,7 @@ import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.BackendRecorded;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
@@ -164,6 +165,7 @@ final class Waiting {
             case ReviewWitnessed review -> Optional.empty();
             case PlanApproved approved -> Optional.empty();
             case PodIntended intended -> Optional.empty();
+            case BackendRecorded backend -> Optional.empty();
             case Intervention intervention -> Optional.empty();
             case RejectionLifted lift -> Optional.empty();
             case LedgerGap gap -> Optional.empty();

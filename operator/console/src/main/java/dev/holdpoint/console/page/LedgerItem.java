@@ -2,6 +2,7 @@ package dev.holdpoint.console.page;
 
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.ledger.BackendRecorded;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
@@ -39,6 +40,10 @@ record LedgerItem(
                 switch (entry.kind()) {
                     case APPROVED, APPLIED -> Badge.good(kind);
                     case REFUSED, FAILED, STOP, KILL, PAUSE -> Badge.bad(kind);
+                    case BACKEND ->
+                        proven.fact() instanceof BackendRecorded it && it.mode().isLost()
+                                ? Badge.bad(kind)
+                                : Badge.plain(kind);
                     case VOTE, LIFTED, REVIEW -> Badge.busy(kind);
                     case SETTINGS, RESUME, INTENT, ENDED, TAKEOVER, CHECKPOINT -> Badge.plain(kind);
                 },
@@ -66,6 +71,7 @@ record LedgerItem(
             case RejectionLifted it -> it.words();
             case LedgerGap it -> "Gap: " + it.words();
             case Checkpoint it -> "Checkpoint: applies verify the ledger from here on";
+            case BackendRecorded it -> it.words();
             case Intervention it -> it.words();
             case PodIntended it -> "Apply " + it.place().order() + " granted to its pod";
             case ChangeEnded it ->

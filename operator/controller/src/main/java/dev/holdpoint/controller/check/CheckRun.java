@@ -2,11 +2,13 @@ package dev.holdpoint.controller.check;
 
 import dev.holdpoint.api.CheckResult;
 import dev.holdpoint.api.RepositorySpec;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.controller.runs.RunDriver;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.Runs;
@@ -22,9 +24,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The run of one stack check. It has the pod and the cloud identity of a plan, and gets nothing from Git, the state or Secrets. */
 final class CheckRun implements RunApi {
@@ -35,6 +38,10 @@ final class CheckRun implements RunApi {
     private final ChangeContext context;
     private final String blocked;
     private final Instant deadline;
+
+    /** Present if plans must be denied its state object. */
+    private final Optional<S3Backend> backend;
+
     private final AtomicReference<Delivery> delivered = new AtomicReference<>();
 
     /** @param blocked see {@link StackCheck#BLOCKED} */
@@ -43,6 +50,28 @@ final class CheckRun implements RunApi {
         this.context = context;
         this.blocked = blocked;
         this.deadline = ports.steady().instant().plus(LIMIT);
+        StackSpec stack = context.settings().stack().getSpec();
+        this.backend = S3Backend.of(stack)
+                .filter(any -> !stack.observes() && !Boolean.TRUE.equals(stack.backend.acceptPlanAccess));
+    }
+
+    /** The tests that the run cannot make. */
+    List<CheckResult> untested() {
+        return backend.isPresent() && hasSecretAwsKey()
+                ? List.of(StackCheck.ofBackend(StackCheck.failed(
+                        "backend: cannot tell whether plans can read the state object, because they get an AWS key from secrets.planEnv, and a check run gets no secrets",
+                        "check yourself that this key cannot read "
+                                + backend.get().address()
+                                + ", and then sign spec.backend.acceptPlanAccess (docs/operate/state-backend.md)")))
+                : List.of();
+    }
+
+    private boolean hasSecretAwsKey() {
+        return Optional.ofNullable(context.settings().stack().getSpec().secrets)
+                .map(secrets -> secrets.planEnv)
+                .orElse(List.of())
+                .stream()
+                .anyMatch(variable -> variable.name.startsWith("AWS_"));
     }
 
     /** The digest is one that no pod of the warm pool has, because those are kept for changes. */
@@ -94,7 +123,10 @@ final class CheckRun implements RunApi {
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
         RepositorySpec repository = context.settings().repository().getSpec();
-        byte[] authorities = Objects.requireNonNullElse(repository.caBundle, "").getBytes(StandardCharsets.UTF_8);
+        byte[] authorities = Stream.concat(
+                        Stream.ofNullable(repository.caBundle), backend.flatMap(S3Backend::caBundle).stream())
+                .collect(Collectors.joining("\n"))
+                .getBytes(StandardCharsets.UTF_8);
         if (!(Tree.read(List.of(new TreeEntry(StackCheck.AUTHORITIES_FILE, TreeEntry.REGULAR, authorities)))
                 instanceof Tree.Reading.Sound(var tree))) {
             throw new Stalled("spec.caBundle of the ChangeRepository cannot be sent to a run");
@@ -103,6 +135,10 @@ final class CheckRun implements RunApi {
                 context.stack(), RunKind.PLAN, context.settings().stack().getSpec()));
         environment.put(StackCheck.GIT, repository.url);
         environment.put(StackCheck.BLOCKED, blocked);
+        backend.filter(any -> !hasSecretAwsKey()).ifPresent(it -> {
+            environment.put(StackCheck.BACKEND, it.objectUrl().toString());
+            environment.put(StackCheck.BACKEND_REGION, it.region());
+        });
         environment.put(StackCheck.NAME, "kubernetes.default.svc");
         return Optional.of(new Assignment(
                         "",

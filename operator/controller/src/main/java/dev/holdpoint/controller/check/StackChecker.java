@@ -5,6 +5,8 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.StackCheckStatus;
 import dev.holdpoint.controller.runs.UnstoredRuns;
+import dev.holdpoint.core.backend.BackendStatus;
+import dev.holdpoint.ports.CopyHealth;
 import dev.holdpoint.ports.ProviderCache;
 import dev.holdpoint.ports.Sleeper;
 import dev.holdpoint.ports.Stalled;
@@ -30,14 +32,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks each stack that has a new request in its annotation, one at a time, and writes the result to {@code status.check}. As in a
- * drift check, the run belongs to a change that exists only in memory. After a restart, an unanswered request is checked again.
+ * Checks each stack that has a new request in its annotation, or whose write-back waits for a check. It takes one at a time, and
+ * writes the result to {@code status.check}. As in a drift check, the run belongs to a change that exists only in memory. After a
+ * restart, an unanswered request is checked again.
  */
 public final class StackChecker implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(StackChecker.class);
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
     private static final int WRITE_ATTEMPTS = 5;
+    private static final String UNREQUESTED = "backend";
 
     private final RoleDependencies parts;
     private final Ports ports;
@@ -48,6 +52,8 @@ public final class StackChecker implements Runnable {
 
     /** The last request by stack UID, because the informer may not show the answer yet. */
     private final Map<String, String> answered = new HashMap<>();
+
+    private final Map<String, Long> checkedVersions = new HashMap<>();
 
     /** @param blocked see {@link StackCheck#BLOCKED} */
     public StackChecker(RoleDependencies parts, Changes changes, ProviderCache cache, String blocked, Sleeper sleeper) {
@@ -82,12 +88,24 @@ public final class StackChecker implements Runnable {
         for (InfrastructureStack stack : parts.lister().list(InfrastructureStack.class)) {
             String uid = stack.getMetadata().getUid();
             Optional<String> request = StackCheck.request(stack).filter(it -> !it.equals(answered.get(uid)));
-            if (request.isPresent() && StackCheck.answer(stack).isEmpty()) {
+            if ((request.isPresent() && StackCheck.answer(stack).isEmpty()) || holdsWriteBack(stack)) {
                 String name = stack.getMetadata().getName();
-                write(name, request.get(), check(name));
-                answered.put(uid, request.get());
+                String answer = StackCheck.request(stack).orElse(UNREQUESTED);
+                write(name, answer, stack.getSpec().version, check(name));
+                answered.put(uid, answer);
+                checkedVersions.put(uid, stack.getSpec().version);
             }
         }
+    }
+
+    /** Whether the attestor waits for a check before it writes to the backend, and this version of the stack has had none. */
+    private boolean holdsWriteBack(InfrastructureStack stack) {
+        Long version = stack.getSpec().version;
+        return CopyHealth.condition(stack, BackendStatus.CONDITION)
+                        .filter(it -> it.getReason().equals(BackendStatus.Reason.PLAN_ACCESS.word()))
+                        .isPresent()
+                && StackCheck.backendDenied(stack, version).isEmpty()
+                && !version.equals(checkedVersions.get(stack.getMetadata().getUid()));
     }
 
     private List<CheckResult> check(String stack) throws InterruptedException {
@@ -124,6 +142,7 @@ public final class StackChecker implements Runnable {
                 results = run.results();
             }
             List<CheckResult> all = new ArrayList<>(results.get());
+            all.addAll(run.untested());
             all.addAll(registries);
             return all;
         } finally {
@@ -131,9 +150,10 @@ public final class StackChecker implements Runnable {
         }
     }
 
-    private void write(String name, String request, List<CheckResult> results) {
+    private void write(String name, String request, Long version, List<CheckResult> results) {
         StackCheckStatus check = new StackCheckStatus();
         check.request = request;
+        check.version = version;
         check.checkedAt =
                 ports.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
         check.results = results.stream().limit(StackCheckStatus.MAX_RESULTS).toList();

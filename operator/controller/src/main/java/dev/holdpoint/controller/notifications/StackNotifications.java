@@ -7,6 +7,7 @@ import dev.holdpoint.api.DriftedResource;
 import dev.holdpoint.api.EndingRule;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
+import dev.holdpoint.core.backend.BackendStatus;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.CopyHealth;
 import dev.holdpoint.ports.notifications.Notification;
@@ -20,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides whether a person must be told of a stack's drift, a failed restore drill, or the end of auto-approval rules. */
+/** Decides whether a person must be told of a stack's drift, a failed restore drill, a held backend, or the end of auto-approval rules. */
 record StackNotifications(InfrastructureStack stack) {
     static final String DRIFT = "drift/";
 
@@ -35,7 +36,7 @@ record StackNotifications(InfrastructureStack stack) {
 
     /** @param policies those that are reported with this stack */
     List<PendingNotification> pending(List<ChangePolicy> policies) {
-        return Stream.of(drift(), drill(), endingRules(policies))
+        return Stream.of(drift(), drill(), backend(), endingRules(policies))
                 .flatMap(Optional::stream)
                 .filter(it -> !notified().contains(it.key()))
                 .toList();
@@ -116,6 +117,21 @@ record StackNotifications(InfrastructureStack stack) {
                 drill.getMessage(),
                 Optional.empty(),
                 drill.getStatus().equals("False") ? PendingNotification.SHORT_DELAY : NOT_RUN_DELAY);
+    }
+
+    /** A lost lock and a foreign write are reported at once. Outages and other people's locks mostly end by themselves. */
+    private Optional<PendingNotification> backend() {
+        return CopyHealth.condition(stack, BackendStatus.CONDITION)
+                .filter(backend -> !backend.getStatus().equals("True"))
+                .map(backend -> pending(
+                        Reason.BACKEND_HELD,
+                        "backend/" + backend.getReason() + "/" + backend.getLastTransitionTime(),
+                        backend.getMessage(),
+                        Optional.empty(),
+                        Stream.of(BackendStatus.Reason.LOCK_LOST, BackendStatus.Reason.FOREIGN_WRITE)
+                                        .anyMatch(lost -> lost.word().equals(backend.getReason()))
+                                ? PendingNotification.SHORT_DELAY
+                                : NOT_RUN_DELAY));
     }
 
     private PendingNotification pending(

@@ -39,6 +39,8 @@ public enum WaitReason {
     WINDOW("Window"),
     STAGING("Staging"),
     BRANCH_RULES("BranchRules"),
+    /** The stack's S3 backend is not current, or not under Holdpoint's lock. */
+    BACKEND("Backend"),
     STATE_COPY("StateCopy"),
     RECOVERY_POINT("RecoveryPoint"),
     /** The attestor numbers and grants the order. */
@@ -60,6 +62,7 @@ public enum WaitReason {
             WINDOW,
             STAGING,
             BRANCH_RULES,
+            BACKEND,
             STATE_COPY,
             RECOVERY_POINT,
             ORDER,

@@ -96,6 +96,7 @@ final class Compaction {
         heads.addAll(moments);
         BitSet kept = new BitSet();
         // A resume is carried too, or the tag of the pause before it could be pushed again.
+        Set<Long> backends = new BackendHistory(entries).decisive();
         List<Intervention> pauses = new Interventions(history).decisive();
         Set<Long> takeIns = new TakeIns(history).decisive();
         for (int i = 0; i < entries.size(); i++) {
@@ -108,6 +109,7 @@ final class Compaction {
             }
             if (i >= old
                     || heads.contains(digest)
+                    || backends.contains(proven.entry().number())
                     || proven.fact() instanceof SettingsRecorded
                     || proven.fact() instanceof LedgerGap
                     || takeIns.contains(proven.entry().number())

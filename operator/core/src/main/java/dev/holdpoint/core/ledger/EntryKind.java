@@ -34,6 +34,8 @@ public enum EntryKind {
     PAUSE,
     /** A person resumed applies. */
     RESUME,
+    /** The attestor began to keep a stack's backend, lost it, or gave it up. */
+    BACKEND,
     /** The signers continued after entries were lost. */
     TAKEOVER,
     /** The earlier entries that later decisions need. */

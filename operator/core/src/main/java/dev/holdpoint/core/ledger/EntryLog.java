@@ -117,6 +117,7 @@ final class EntryLog {
                     case RejectionLifted it -> List.of();
                     case ChangeRefused it -> List.of();
                     case Intervention it -> it.action().endsApply() ? List.of() : List.of(new Key.Pauses());
+                    case BackendRecorded it -> List.of();
                     case LedgerGap it -> List.of(new Key.Gaps(), new Key.Pauses());
                     case Checkpoint it -> List.of();
                 });

@@ -18,6 +18,7 @@ public sealed interface Fact
                 PodIntended,
                 ChangeEnded,
                 Intervention,
+                BackendRecorded,
                 LedgerGap,
                 Checkpoint {
 
@@ -54,6 +55,7 @@ public sealed interface Fact
                 case INTENT -> PodIntended.read(in);
                 case APPLIED, FAILED, ENDED -> ChangeEnded.read(in);
                 case STOP, KILL, PAUSE, RESUME -> Intervention.read(in);
+                case BACKEND -> BackendRecorded.read(in);
                 case TAKEOVER -> LedgerGap.read(in);
                 case CHECKPOINT -> Checkpoint.read(in);
             };

@@ -46,6 +46,7 @@ final class Replay {
             case ChangeRefused it -> refused(it);
             case ChangeEnded it -> ended(it);
             case Intervention it -> it.change().flatMap(change -> stop(it, change));
+            case BackendRecorded it -> Optional.empty();
             case LedgerGap it -> it.problem(history);
             case Checkpoint it -> checkpoint(it, time);
         };

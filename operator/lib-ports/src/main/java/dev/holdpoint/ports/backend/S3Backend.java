@@ -8,6 +8,8 @@ import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.state.StateBackend;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +52,9 @@ public record S3Backend(Map<String, String> config, String workspace, Optional<S
             if (ENDPOINTS.contains(name)
                     && !value.matches("(https?://)?[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]{1,5})?(/[A-Za-z0-9._/-]*)?")) {
                 throw invalid("has no URL in " + name + "; write it as https://HOST or https://HOST:PORT");
+            }
+            if (List.of("bucket", "region").contains(name) && !value.matches("([A-Za-z0-9][A-Za-z0-9._-]*)?")) {
+                throw invalid("has no valid name in " + name + "; write the name alone, without s3:// or a path");
             }
             if (value.chars().anyMatch(Character::isISOControl)) {
                 throw invalid("has a control character in " + name + "; remove it");
@@ -116,6 +121,22 @@ public record S3Backend(Map<String, String> config, String workspace, Optional<S
 
     public Optional<URI> endpoint() {
         return url("endpoints.s3", "endpoint");
+    }
+
+    /** The state object's URL. Every byte of its path is encoded as a signature of AWS requires. */
+    public URI objectUrl() {
+        String domain = region().startsWith("cn-") ? "amazonaws.com.cn" : "amazonaws.com";
+        URI store = endpoint().orElseGet(() -> URI.create("https://s3." + region() + "." + domain));
+        boolean inPath = pathStyle()
+                || !bucket().matches("[a-z0-9-]+")
+                || store.getRawAuthority().matches("[0-9.:]+");
+        String path = URLEncoder.encode(inPath ? path() : key(), StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~")
+                .replace("%2F", "/");
+        return URI.create(store.getScheme() + "://" + (inPath ? "" : bucket() + ".") + store.getRawAuthority()
+                + store.getRawPath().replaceFirst("/$", "") + "/" + path);
     }
 
     public boolean pathStyle() {

@@ -16,6 +16,7 @@ public record Notification(Reason reason, List<Item> items) {
         APPLY_FAILED("apply-failed", "Apply failed"),
         DRIFT("drift", "Drift found"),
         DRILL_FAILED("drill-failed", "Restore drill failed"),
+        BACKEND_HELD("backend-held", "Applies are held: the state backend needs a person"),
         AUTO_APPROVAL_ENDING("auto-approval-ending", "An auto-approval rule needs renewal"),
         WAIT_STARTED("wait-started", "Data loses its protection unless somebody objects"),
         TEST("test", "Test message: Holdpoint posts here when a person must act");

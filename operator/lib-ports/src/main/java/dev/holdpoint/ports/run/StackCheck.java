@@ -25,10 +25,17 @@ public final class StackCheck {
     /** A name to look up in DNS. */
     public static final String NAME = "HOLDPOINT_CHECK_NAME";
 
-    /** The only file of the run's tree: the repository's {@code caBundle}, which may be empty. */
+    /** The URL of the backend's state object, which plans must not be able to read. Absent if that is not tested. */
+    public static final String BACKEND = "HOLDPOINT_CHECK_BACKEND";
+
+    public static final String BACKEND_REGION = "HOLDPOINT_CHECK_BACKEND_REGION";
+
+    /** The only file of the run's tree: the {@code caBundle} of the repository and of the backend. It may be empty. */
     public static final String AUTHORITIES_FILE = "authorities.pem";
 
     public static final int MAX_REPORT = 256 << 10;
+
+    private static final String BACKEND_TEST = "backend";
 
     private StackCheck() {}
 
@@ -48,6 +55,21 @@ public final class StackCheck {
         return Optional.ofNullable(stack.getStatus())
                 .map(status -> status.check)
                 .filter(check -> request(stack).equals(Optional.of(check.request)));
+    }
+
+    /** Whether the last check run was denied the backend's state object; empty unless it checked this version of the stack. */
+    public static Optional<Boolean> backendDenied(InfrastructureStack stack, long version) {
+        return Optional.ofNullable(stack.getStatus())
+                .map(status -> status.check)
+                .filter(check -> check.version != null && check.version == version)
+                .map(check -> check.results.stream()
+                        .anyMatch(it -> BACKEND_TEST.equals(it.test) && it.outcome == CheckOutcome.Passed));
+    }
+
+    /** The result of reading the backend's state object with the identities of a plan. */
+    public static CheckResult ofBackend(CheckResult result) {
+        result.test = BACKEND_TEST;
+        return result;
     }
 
     public static CheckResult passed(String message) {

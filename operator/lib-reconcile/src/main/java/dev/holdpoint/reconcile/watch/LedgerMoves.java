@@ -58,7 +58,7 @@ final class LedgerMoves {
     /** Returns false for an entry that may concern any change. */
     private static boolean note(Entry entry, Set<String> names) {
         return switch (entry.kind()) {
-            case SETTINGS, TAKEOVER, CHECKPOINT, PAUSE, RESUME, LIFTED -> false;
+            case SETTINGS, TAKEOVER, CHECKPOINT, PAUSE, RESUME, LIFTED, BACKEND -> false;
             // It names an order, no change; who waits for it is being applied and looks again every moment.
             case INTENT -> true;
             case VOTE, REVIEW, REFUSED, APPROVED, APPLIED, FAILED, ENDED, STOP, KILL -> {

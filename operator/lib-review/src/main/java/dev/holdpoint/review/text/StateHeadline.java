@@ -29,6 +29,8 @@ record StateHeadline(ChangeProgress progress) {
             "Approved, waiting for an apply window",
             WaitReason.RECOVERY_POINT,
             "Approved, waiting for a recovery point",
+            WaitReason.BACKEND,
+            "Approved, waiting for the state backend",
             WaitReason.OTHER_STACK,
             "Approved, but held back",
             WaitReason.LINE,

@@ -17,6 +17,7 @@ import dev.holdpoint.core.approval.VoteCheck;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.BackendRecorded;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.ChangeRefused;
 import dev.holdpoint.core.ledger.Checkpoint;
@@ -158,6 +159,7 @@ public final class DecisionAudit {
                                 .or(() -> ignoredRejections(approved, roster.get()));
             case RejectionLifted lift ->
                 roster.isEmpty() ? Optional.of("no roster was in force") : withdrawal(lift, roster.get(), time);
+            case BackendRecorded it -> Optional.empty();
             case Intervention it ->
                 roster.isEmpty() ? Optional.of("no roster was in force") : it.problem(roster.get(), time);
             case SettingsRecorded it -> Optional.empty();

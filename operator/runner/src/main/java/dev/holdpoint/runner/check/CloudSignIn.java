@@ -30,7 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Exchanges the plan's token at its cloud's token service, as a provider would, and discards the credential. */
+/** Exchanges the plan's token at its cloud's token service, as a provider would. No result contains a credential. */
 final class CloudSignIn {
     /** The token services whose address a stack cannot set. */
     record Services(String googleSts, String googleIam, String azure) {
@@ -47,6 +47,7 @@ final class CloudSignIn {
     private final Path tokenFile;
     private final Map<String, String> environment;
     private final Services services;
+    private final List<StateObjectProbe.Session> sessions = new ArrayList<>();
     private String token = "";
 
     CloudSignIn(Path tokenFile, Map<String, String> environment, Services services) {
@@ -159,11 +160,25 @@ final class CloudSignIn {
                 || element(answer, "Arn").isEmpty()) {
             throw new Denied(answer, element(answer, "Code") + " " + element(answer, "Message"));
         }
+        sessions.add(new StateObjectProbe.Session(
+                role,
+                element(answer, "AccessKeyId"),
+                element(answer, "SecretAccessKey"),
+                element(answer, "SessionToken")));
         return element(answer, "Arn");
     }
 
+    /** The AWS sessions that {@link #run} got. */
+    List<StateObjectProbe.Session> sessions() {
+        return List.copyOf(sessions);
+    }
+
     private static String element(HttpResponse<String> xml, String name) {
-        Matcher found = Pattern.compile("<" + name + ">([^<]*)</").matcher(xml.body());
+        return element(xml.body(), name);
+    }
+
+    static String element(String xml, String name) {
+        Matcher found = Pattern.compile("<" + name + ">([^<]*)</").matcher(xml);
         return found.find() ? found.group(1).strip() : "";
     }
 

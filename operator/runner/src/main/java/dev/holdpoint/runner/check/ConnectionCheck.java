@@ -64,10 +64,30 @@ public final class ConnectionCheck {
     public List<CheckResult> run() throws InterruptedException {
         URI git = URI.create(environment.get(StackCheck.GIT));
         List<CheckResult> all = new ArrayList<>(List.of(dns(git), forge(git)));
-        all.addAll(new CloudSignIn(paths.cloudToken(), environment, CloudSignIn.Services.PUBLIC).run());
+        CloudSignIn signIn = new CloudSignIn(paths.cloudToken(), environment, CloudSignIn.Services.PUBLIC);
+        List<CheckResult> identities = signIn.run();
+        all.addAll(identities);
+        if (environment.containsKey(StackCheck.BACKEND)) {
+            all.add(
+                    identities.stream().anyMatch(it -> it.outcome == CheckOutcome.Failed)
+                            ? StateObjectProbe.untested("a sign-in has failed", "correct the sign-in")
+                            : backend(signIn.sessions()));
+        }
         // Last, because some network plugins need a moment to apply the policies to a new pod.
         all.add(policies(URI.create(environment.get(StackCheck.BLOCKED))));
         return all;
+    }
+
+    private CheckResult backend(List<StateObjectProbe.Session> sessions) throws InterruptedException {
+        try {
+            return new StateObjectProbe(
+                            URI.create(environment.get(StackCheck.BACKEND)),
+                            environment.get(StackCheck.BACKEND_REGION),
+                            trusting())
+                    .run(sessions);
+        } catch (IOException | GeneralSecurityException e) {
+            return StateObjectProbe.untested("a caBundle cannot be read: " + describe(e), "give it in PEM");
+        }
     }
 
     private CheckResult dns(URI git) {
@@ -141,7 +161,7 @@ public final class ConnectionCheck {
         }
     }
 
-    /** The repository's authorities, besides those of the platform. */
+    /** The authorities of the repository and the backend, besides those of the platform. */
     private SSLContext trusting() throws IOException, GeneralSecurityException {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init((KeyStore) null);

@@ -214,6 +214,23 @@ class ConnectionCheckTest {
                 .doesNotContain("Trace ID");
     }
 
+    @Test
+    void the_backend_is_asked_as_the_plans_role_and_passes_only_after_a_sign_in() throws Exception {
+        aws();
+        environment.put(StackCheck.BACKEND, url + "/states/shop");
+        environment.put(StackCheck.BACKEND_REGION, "eu-west-1");
+        answer("/states/", 403, "<Error><Code>AccessDenied</Code></Error>");
+        assertThat(result("backend")).startsWith("Failed").contains("a sign-in has failed");
+
+        answer(
+                "/",
+                200,
+                "<R><AccessKeyId>ASIA1</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken><Arn>plan</Arn></R>");
+
+        assertThat(result("backend")).startsWith("Passed");
+        assertThat(asked).anyMatch(request -> request.startsWith("AWS4-HMAC-SHA256 Credential=ASIA1/"));
+    }
+
     private void token() throws IOException {
         Files.createDirectories(paths.cloudToken().getParent());
         Files.writeString(paths.cloudToken(), TOKEN);

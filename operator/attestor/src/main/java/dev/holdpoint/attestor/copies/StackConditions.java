@@ -21,9 +21,9 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes a stack's conditions about copies and drills. The operator writes the stack's other conditions. */
-final class CopyConditions {
-    private static final Logger LOG = LoggerFactory.getLogger(CopyConditions.class);
+/** Writes a stack's conditions about copies, drills and its backend. The operator writes the stack's other conditions. */
+public final class StackConditions {
+    private static final Logger LOG = LoggerFactory.getLogger(StackConditions.class);
     private static final int ATTEMPTS = 5;
     private static final int MAX_MESSAGE = 2000;
 
@@ -31,7 +31,7 @@ final class CopyConditions {
     private final Clock clock;
     private final Events events;
 
-    CopyConditions(KubernetesClient client, Clock clock) {
+    public StackConditions(KubernetesClient client, Clock clock) {
         this.client = client;
         this.clock = clock;
         this.events = new Events(client, clock);
@@ -42,7 +42,7 @@ final class CopyConditions {
         return find(stack).flatMap(it -> CopyHealth.condition(it, type));
     }
 
-    void set(String stack, String type, String status, String reason, String message) {
+    public void set(String stack, String type, String status, String reason, String message) {
         ChangeConditions.Said said = new ChangeConditions.Said(type, status, reason, Excerpt.of(message, MAX_MESSAGE));
         update(stack, before -> {
             Condition next = said.after(before, null, clock.instant());
@@ -62,12 +62,11 @@ final class CopyConditions {
         find(stack).ifPresent(it -> events.write(it, new Notice(true, "RestoreDrillFailed", message)));
     }
 
-    void remove(String stack) {
+    public void remove(String stack, String... types) {
         update(
                 stack,
                 before -> before.stream()
-                        .filter(it ->
-                                !List.of(CopyHealth.COPIED, CopyHealth.DRILL).contains(it.getType()))
+                        .filter(it -> !List.of(types).contains(it.getType()))
                         .toList());
     }
 
