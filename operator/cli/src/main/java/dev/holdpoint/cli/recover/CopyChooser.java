@@ -15,27 +15,37 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the copy from which a stack is recovered, and compares it with the ledger. */
+/** Finds the copy from which a stack is recovered, and compares it with the ledger. The stack's backend serves if the copies do not. */
 final class CopyChooser {
     /** The StackState's CRD accepts no higher first serial. */
     private static final long MAX_SERIAL = 1_000_000;
 
-    private final CopyArchive ofLastKeys;
-    private final CopyArchive ofAnyKey;
-    private final CopyArchive byDigest;
+    private final Optional<CopyStore> store;
+    private final MarkedVersions marked;
+    private final Set<SshPublicKey> lastKeys;
+    private final Set<SshPublicKey> allKeys;
     private final Cipher cipher;
 
     /**
+     * @param store empty for a repository without state copies
      * @param lastKeys the attestor keys of the cluster that was lost
      * @param allKeys every attestor key in the ledger. A former key may have leaked, or belong to a cluster that was
      *     replaced, so its copies count only up to the serial that the ledger confirms.
      */
-    CopyChooser(CopyStore store, Set<SshPublicKey> lastKeys, Set<SshPublicKey> allKeys, Cipher cipher) {
-        this.ofLastKeys = new CopyArchive(store, lastKeys::contains);
-        this.ofAnyKey = new CopyArchive(store, allKeys::contains);
-        this.byDigest = new CopyArchive(store, any -> true);
+    CopyChooser(
+            Optional<CopyStore> store,
+            MarkedVersions marked,
+            Set<SshPublicKey> lastKeys,
+            Set<SshPublicKey> allKeys,
+            Cipher cipher) {
+        this.store = store;
+        this.marked = marked;
+        this.lastKeys = lastKeys;
+        this.allKeys = allKeys;
         this.cipher = cipher;
     }
 
@@ -51,12 +61,11 @@ final class CopyChooser {
     }
 
     /** A copy that was downloaded, decrypted and checked. */
-    record Intact(CopyManifest manifest, PackedState state) {}
+    record Intact(StateIdentity identity, PackedState state) {}
 
     Choice choose(String stack, StackInLedger ledger) {
         List<CopyManifest> damaged = new ArrayList<>();
-        Optional<StateIdentity> found =
-                newest(stack, ledger, damaged).map(copy -> copy.manifest().state());
+        Optional<StateIdentity> found = newest(stack, ledger, damaged).map(Intact::identity);
         long serial = found.map(StateIdentity::serial).orElse(-1L);
         Optional<String> lost = damaged.stream()
                 .filter(copy -> copy.state().serial() > serial)
@@ -99,27 +108,54 @@ final class CopyChooser {
 
     /** The newest intact copy of the ledger's lineage, however old. Adds those that it skipped to {@code damaged}. */
     Optional<Intact> newest(String stack, StackInLedger ledger, List<CopyManifest> damaged) {
-        Optional<Intact> own = firstIntact(ofLastKeys.copies(stack).filter(copy -> fits(copy, ledger)), damaged);
-        long serial = own.map(copy -> copy.manifest().state().serial()).orElse(-1L);
-        if (serial >= ledger.serial()) {
+        Optional<Intact> copy = store.flatMap(it -> newestCopy(it, stack, ledger, damaged));
+        if (copy.isPresent() && serial(copy) >= ledger.serial()) {
+            return copy;
+        }
+        BiPredicate<StateIdentity, SshPublicKey> counts = (state, key) -> fits(state, ledger)
+                && state.serial() > serial(copy)
+                && (lastKeys.contains(key) || (allKeys.contains(key) && state.serial() <= ledger.serial()));
+        // The newest version is an older state if someone has put an earlier version back.
+        return marked.newest(stack, counts.and((state, key) -> state.serial() >= ledger.serial()))
+                .or(() -> marked.newest(stack, counts))
+                .or(() -> copy);
+    }
+
+    private Optional<Intact> newestCopy(
+            CopyStore copies, String stack, StackInLedger ledger, List<CopyManifest> damaged) {
+        CopyArchive ofLastKeys = new CopyArchive(copies, lastKeys::contains);
+        Optional<Intact> own =
+                firstIntact(ofLastKeys, ofLastKeys.copies(stack).filter(copy -> fits(copy.state(), ledger)), damaged);
+        if (serial(own) >= ledger.serial()) {
             return own;
         }
+        CopyArchive ofAnyKey = new CopyArchive(copies, allKeys::contains);
         return firstIntact(
+                        ofAnyKey,
                         ofAnyKey.copies(stack)
-                                .takeWhile(copy -> copy.state().serial() > serial)
-                                .filter(copy -> copy.state().serial() <= ledger.serial() && fits(copy, ledger)),
+                                .takeWhile(copy -> copy.state().serial() > serial(own))
+                                .filter(copy -> copy.state().serial() <= ledger.serial() && fits(copy.state(), ledger)),
                         damaged)
                 .or(() -> own);
     }
 
-    /** An intact copy of exactly this state. People signed its digest, so any key will do, also one that the ledger has lost. */
-    Optional<Intact> exactly(StateIdentity state) {
-        return firstIntact(ofAnyKey.copiesOf(state), new ArrayList<>())
-                .or(() -> firstIntact(byDigest.copiesOf(state), new ArrayList<>()));
+    private static long serial(Optional<Intact> copy) {
+        return copy.map(it -> it.identity().serial()).orElse(-1L);
     }
 
-    private static boolean fits(CopyManifest copy, StackInLedger ledger) {
-        StateIdentity state = copy.state();
+    /** An intact copy of exactly this state. People signed its digest, so any key will do, also one that the ledger has lost. */
+    Optional<Intact> exactly(StateIdentity state) {
+        return exactly(state, allKeys::contains)
+                .or(() -> exactly(state, any -> true))
+                .or(() -> marked.newest(state.stack(), (found, key) -> found.equals(state)));
+    }
+
+    private Optional<Intact> exactly(StateIdentity state, Predicate<SshPublicKey> keys) {
+        return store.map(it -> new CopyArchive(it, keys))
+                .flatMap(archive -> firstIntact(archive, archive.copiesOf(state), new ArrayList<>()));
+    }
+
+    private static boolean fits(StateIdentity state, StackInLedger ledger) {
         return ledger.last()
                 .map(last -> last.lineage().equals(state.lineage())
                         && (last.serial() != state.serial()
@@ -129,11 +165,11 @@ final class CopyChooser {
                 .orElse(true);
     }
 
-    private Optional<Intact> firstIntact(Stream<CopyManifest> copies, List<CopyManifest> damaged) {
+    private Optional<Intact> firstIntact(CopyArchive archive, Stream<CopyManifest> copies, List<CopyManifest> damaged) {
         for (Iterator<CopyManifest> next = copies.iterator(); next.hasNext(); ) {
             CopyManifest copy = next.next();
             try {
-                return Optional.of(new Intact(copy, ofAnyKey.fetch(copy, cipher)));
+                return Optional.of(new Intact(copy.state(), archive.fetch(copy, cipher)));
             } catch (DamagedCopy e) {
                 damaged.add(copy);
             }

@@ -20,11 +20,11 @@ final class CopyExport {
         History history = source.ledger(repository).history();
         List<RepositorySpec> versions = Takeovers.versions(history);
         StackInLedger ledger = StackInLedger.all(history).getOrDefault(stack, StackInLedger.UNKNOWN);
-        CopyChooser.Intact copy = source.copies(repository, List.of(versions.getLast()), versions)
+        CopyChooser.Intact copy = source.copies(repository, history, List.of(versions.getLast()), versions)
                 .newest(stack, ledger, new ArrayList<>())
                 .orElseThrow(() -> UserError.refused("the bucket has no intact copy of " + stack));
-        if (copy.manifest().state().serial() < ledger.serial()) {
-            terminal.note("warning: this is serial " + copy.manifest().state().serial() + ", and the ledger has serial "
+        if (copy.identity().serial() < ledger.serial()) {
+            terminal.note("warning: this is serial " + copy.identity().serial() + ", and the ledger has serial "
                     + ledger.serial());
         }
         try {

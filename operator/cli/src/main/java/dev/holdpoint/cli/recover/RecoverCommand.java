@@ -2,6 +2,7 @@ package dev.holdpoint.cli.recover;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.aws.backend.S3BackendStore;
 import dev.holdpoint.aws.copies.BucketLogin;
 import dev.holdpoint.aws.copies.S3CopyStore;
 import dev.holdpoint.cli.CliCommand;
@@ -17,6 +18,7 @@ import dev.holdpoint.cli.init.ReplacementSecrets;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.encryption.HybridCipher;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.backend.BackendStores;
 import dev.holdpoint.ports.copies.CopyStores;
 import dev.holdpoint.ports.state.Cipher;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -39,7 +41,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         abbreviateSynopsis = true,
         description = {
-            "Rebuilds all stacks on a new cluster from the state copies, the ledger and the saved state key. Run it with"
+            "Rebuilds all stacks on a new cluster from the state copies or backends, the ledger and the saved state key. Run it with"
                     + " --prepare, sign the folder, run `holdpoint install`, and run it again without --prepare."
                     + " It is safe to repeat, and never replaces a state. After a forge was restored from a backup, use --same-cluster.",
             "Exit 0 when done; 2 for bad input; 4 when a stack or the ledger is refused; 5 when Git, the bucket or the"
@@ -127,21 +129,26 @@ public final class RecoverCommand extends CliCommand {
     private ClusterOptions cluster = new ClusterOptions();
 
     private final CopyStores stores;
+    private final BackendStores backends;
 
     public RecoverCommand() {
         this(
                 System.getenv(),
-                repository -> new S3CopyStore(
-                        repository.getSpec().stateCopies,
-                        BucketLogin.fromEnvironment(
-                                System.getenv(),
-                                "there is no login for the bucket of the copies; set AWS_PROFILE, or"
-                                        + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")));
+                repository -> new S3CopyStore(repository.getSpec().stateCopies, login("the bucket of the copies")),
+                (repository, backend) -> new S3BackendStore(backend, login(backend.address())));
     }
 
-    public RecoverCommand(Map<String, String> environment, CopyStores stores) {
+    private static BucketLogin login(String bucket) {
+        return BucketLogin.fromEnvironment(
+                System.getenv(),
+                "there is no login for " + bucket
+                        + "; set AWS_PROFILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+    }
+
+    public RecoverCommand(Map<String, String> environment, CopyStores stores, BackendStores backends) {
         super(UserSession.ofProcess().with(environment));
         this.stores = stores;
+        this.backends = backends;
     }
 
     @Override
@@ -157,6 +164,7 @@ public final class RecoverCommand extends CliCommand {
                 Optional.ofNullable(gitUrl),
                 SettingsReader.digest("--head", head),
                 stores,
+                backends,
                 sameCluster ? Cipher.NONE : cipher(key, values));
         if (sameCluster) {
             try (KubernetesClient client = cluster.client()) {

@@ -56,7 +56,7 @@ final class StateRecovery {
         }
         History history = recorded(repository, wanted, patience);
         List<RepositorySpec> versions = Takeovers.versions(history);
-        CopyChooser copies = source.copies(repository, versions, versions);
+        CopyChooser copies = source.copies(repository, history, versions, versions);
         Map<String, StackInLedger> known = StackInLedger.all(history);
         if (!dryRun) {
             // All at once, so that the attestor grants them in one reconcile.

@@ -77,7 +77,7 @@ final class TakeoverDraft {
             // It may name the key that signed the newest copies.
             lostCluster.add(repository.getSpec());
         }
-        CopyChooser copies = source.copies(repository, lostCluster, versions);
+        CopyChooser copies = source.copies(repository, ledger.history(), lostCluster, versions);
         Map<String, StackInLedger> known = StackInLedger.all(ledger.history());
         recovery.stacks = new ArrayList<>();
         for (String stack : settings.stacks()) {

@@ -114,7 +114,12 @@ class LedgerGapTest {
 
     private RecoverySource source() {
         return new RecoverySource(
-                shop.root(), Optional.of(world.git.server.toString()), Optional.empty(), any -> null, Cipher.NONE);
+                shop.root(),
+                Optional.of(world.git.server.toString()),
+                Optional.empty(),
+                any -> null,
+                (repository, backend) -> null,
+                Cipher.NONE);
     }
 
     private void backUp() {

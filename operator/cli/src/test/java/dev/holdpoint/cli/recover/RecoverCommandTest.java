@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RecoveredStack;
 import dev.holdpoint.api.RestoreSource;
 import dev.holdpoint.api.StackState;
@@ -15,6 +16,7 @@ import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.init.RoleKeys;
+import dev.holdpoint.core.backend.StateMark;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Fact;
@@ -29,6 +31,8 @@ import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.kubernetes.storage.KubeStateStore;
 import dev.holdpoint.kubernetes.storage.KubeStateVersions;
 import dev.holdpoint.kubernetes.storage.RestoreSources;
+import dev.holdpoint.ports.backend.BackendStore;
+import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.ports.copies.CopyArchive;
 import dev.holdpoint.ports.copies.CopyManifest;
 import dev.holdpoint.ports.copies.StateIdentity;
@@ -49,6 +53,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +63,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -68,11 +74,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RecoverCommandTest {
 
+    private static final String OBJECT = "s3://states/shop";
     private static final PlanApproved.Place ORDER = new PlanApproved.Place(Shop.STACK, 4);
 
     private final MemoryCopyStore bucket = new MemoryCopyStore();
     private final KubernetesSerialization yaml = new KubernetesSerialization();
     private final List<String> said = new ArrayList<>();
+
+    /** The versions of the backend's state object, newest first. */
+    private final List<BackendStore.Content> versions = new ArrayList<>();
 
     @TempDir
     private Path home;
@@ -163,6 +173,69 @@ class RecoverCommandTest {
                         Duration.ofDays(30));
     }
 
+    private BackendStore backend(ChangeRepository repository, S3Backend backend) {
+        assertThat(backend.address()).as(repository.getMetadata().getName()).isEqualTo(OBJECT);
+        return (BackendStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {BackendStore.class},
+                (proxy, method, given) -> switch (method.getName()) {
+                    case "versions" ->
+                        IntStream.range(0, versions.size())
+                                .mapToObj(Integer::toString)
+                                .toList();
+                    case "head" ->
+                        Optional.of(versions.get(Integer.parseInt((String) given[0]))
+                                .head());
+                    case "read" -> Optional.of(versions.get(Integer.parseInt((String) given[0])));
+                    case "close" -> null;
+                    default -> throw new AssertionError("a recovery only reads: " + method.getName());
+                });
+    }
+
+    private void writtenBack(long serial, String signer, byte[] body) {
+        StateMark mark = new StateMark(Shop.STACK, "one", serial, Sha256.of(state("one", serial)));
+        versions.addFirst(
+                new BackendStore.Content(new BackendStore.Head("", mark.metadata(OBJECT, shop.key(signer))), body));
+    }
+
+    @Test
+    void a_marked_version_of_the_backend_recovers_a_repository_without_copies() throws Exception {
+        shop.adjust = settings -> {
+            if (settings instanceof InfrastructureStack stack) {
+                stack.getSpec().backend =
+                        Shop.backend(Map.of("bucket", "states", "key", "shop", "region", "eu-west-1"));
+            }
+        };
+        for (HasMetadata object : List.<HasMetadata>of(shop.repository(2, "attestor"), shop.stack(2))) {
+            git.append(shop.settings(object, "ada", "ben"));
+            Files.writeString(file(object.getKind()), yaml.asYaml(shop.signed(object, "ada", "ben")));
+        }
+        endsAt(7);
+        writtenBack(6, "attestor", state("one", 6));
+        assertThat(prepare().output()).contains("REFUSED", "older (serial 6)");
+
+        writtenBack(7, "attestor", state("one", 7));
+        writtenBack(6, "attestor", state("one", 6));
+        writtenBack(7, "attestor", state("one", 9));
+        writtenBack(8, "mallory", state("one", 8));
+        versions.addFirst(new BackendStore.Content(new BackendStore.Head("", Map.of()), state("one", 8)));
+        Cli run = prepare();
+
+        assertThat(run.exit()).as(run.output()).isZero();
+        assertThat(prepared().getSpec().stateCopies).isNull();
+        try (KubeServer kube = new KubeServer()) {
+            KubeStateStore states = new KubeStateStore(kube.client(), Clock.systemUTC(), cipher);
+            install(kube);
+            History after = git.append(shop.settings(prepared(), "ada", "ben"));
+            assertThatThrownBy(() -> recover(kube, false)).hasMessageContaining("has not set status.recovery");
+            new RecoveryGrants(kube.client()).update(prepared().getMetadata().getName(), states.all(), after);
+
+            assertThat(recover(kube, false)).isZero();
+            assertThat(states.bytes(states.find(Shop.STACK).orElseThrow().getStatus().current))
+                    .isEqualTo(state("one", 7));
+        }
+    }
+
     private Cli prepare(String... flags) {
         List<String> words = new ArrayList<>(List.of(
                 home.resolve("config").toString(),
@@ -171,7 +244,7 @@ class RecoverCommandTest {
                 "--git-url=" + git.server,
                 "--secrets=" + home));
         words.addAll(List.of(flags));
-        return Cli.run(new RecoverCommand(Map.of(), any -> bucket), words.toArray(String[]::new));
+        return Cli.run(new RecoverCommand(Map.of(), any -> bucket, this::backend), words.toArray(String[]::new));
     }
 
     private ChangeRepository prepared() throws Exception {
@@ -185,7 +258,12 @@ class RecoverCommandTest {
 
     private int recover(KubeServer kube, boolean dryRun) throws Exception {
         RecoverySource source = new RecoverySource(
-                shop.root(), Optional.of(git.server.toString()), Optional.empty(), any -> bucket, cipher);
+                shop.root(),
+                Optional.of(git.server.toString()),
+                Optional.empty(),
+                any -> bucket,
+                this::backend,
+                cipher);
         return new StateRecovery(kube.client(), source, dryRun, said::add).run(prepared(), Duration.ZERO);
     }
 
@@ -288,7 +366,7 @@ class RecoverCommandTest {
         System.setOut(new PrintStream(exported, true, StandardCharsets.UTF_8));
         try {
             Cli run = Cli.run(
-                    new RecoverCommand(Map.of(), any -> bucket),
+                    new RecoverCommand(Map.of(), any -> bucket, this::backend),
                     home.resolve("config").toString(),
                     "--export=" + Shop.STACK,
                     "--state-key=" + key,

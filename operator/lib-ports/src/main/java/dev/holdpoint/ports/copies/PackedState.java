@@ -5,6 +5,7 @@ import dev.holdpoint.ports.state.Cipher;
 import dev.holdpoint.ports.state.StateHead;
 import dev.holdpoint.ports.state.StateStore;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,6 +14,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /** A decrypted state whose digest, lineage and serial were checked. It stays compressed and is read as a stream. */
 public final class PackedState {
@@ -50,6 +52,17 @@ public final class PackedState {
         } catch (IOException e) {
             throw new DamagedCopy("cannot be decompressed");
         }
+    }
+
+    /** Packs a state as the engine wrote it. */
+    public static PackedState of(byte[] state, StateIdentity expected) throws DamagedCopy {
+        ByteArrayOutputStream gzip = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(gzip)) {
+            out.write(state);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return verify(gzip.toByteArray(), Cipher.NONE, expected);
     }
 
     private static long checkDigest(byte[] gzip, Sha256 expected) throws IOException, DamagedCopy {
