@@ -281,6 +281,10 @@ spec:
                           description: "What to do, unless the test passed."
                           maxLength: 1024
                           type: string
+                        test:
+                          description: Set to backend on the test that plans cannot read the state object of spec.backend.
+                          maxLength: 32
+                          type: string
                       required:
                       - message
                       - outcome
@@ -288,6 +292,9 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  version:
+                    description: The version of the stack that was checked.
+                    type: integer
                 required:
                 - checkedAt
                 - request

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * Finds the states that an attestor wrote back, among the versions of each stack's state object.
+ * Finds the states that an attestor wrote back, among the versions of a stack's state object.
  *
  * @param backends by stack, from signed settings
  */
