@@ -181,7 +181,7 @@ class BackendSimulationTest {
     }
 
     private static void outsider(SimulatedStack stack, Random random) {
-        Laptop laptop = stack.laptop;
+        OutsideClient laptop = stack.laptop;
         switch (random.nextInt(6)) {
             case 0 -> stack.writeOutside();
             case 1 -> stack.tamper(laptop::unlockFile);

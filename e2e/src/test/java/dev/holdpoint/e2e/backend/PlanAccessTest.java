@@ -6,7 +6,7 @@ import dev.holdpoint.api.CheckOutcome;
 import dev.holdpoint.api.CheckResult;
 import dev.holdpoint.api.StateCopiesSpec;
 import dev.holdpoint.aws.backend.S3BackendStore;
-import dev.holdpoint.core.backend.StateMark;
+import dev.holdpoint.core.backend.BackendMark;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.e2e.aws.MinioServer;
 import dev.holdpoint.e2e.copies.MinioExtension;
@@ -91,18 +91,18 @@ class PlanAccessTest {
     void a_mark_survives_the_store_and_counts_only_at_its_address(MinioServer minio, @TempDir Path folder) {
         Shop shop = new Shop(folder);
         S3Backend backend = backend(minio.createBucket("marks"));
-        StateMark mark = new StateMark("shop", "a lineage ü", 7, Sha256.of(STATE));
+        BackendMark mark = new BackendMark("shop", "a lineage ü", 7, Sha256.of(STATE));
         try (BackendStore store = new S3BackendStore(backend, minio.login())) {
             store.write(STATE, mark.metadata(backend.address(), shop.key("attestor")), Optional.empty());
             Map<String, String> metadata = store.head().orElseThrow().metadata();
 
-            assertThat(StateMark.verify(
+            assertThat(BackendMark.verify(
                             metadata, backend.address(), shop.key("attestor").key()::equals))
                     .contains(mark);
-            assertThat(StateMark.verify(
+            assertThat(BackendMark.verify(
                             metadata, backend.address(), shop.key("ada").key()::equals))
                     .isEmpty();
-            assertThat(StateMark.verify(metadata, "s3://marks/other", any -> true))
+            assertThat(BackendMark.verify(metadata, "s3://marks/other", any -> true))
                     .isEmpty();
         }
     }

@@ -8,9 +8,9 @@ import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.backend.BackendFlow.Work;
+import dev.holdpoint.core.backend.BackendMark;
 import dev.holdpoint.core.backend.BackendSnapshot;
 import dev.holdpoint.core.backend.BackendStatus.Reason;
-import dev.holdpoint.core.backend.StateMark;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.BackendHistory;
 import dev.holdpoint.core.ledger.BackendRecorded;
@@ -52,7 +52,7 @@ final class SimulatedStack implements BackendWriter.Authority, AutoCloseable {
         LOST_REPLY
     }
 
-    final Laptop laptop;
+    final OutsideClient laptop;
 
     /** Called before each write. It may also act on the backend. */
     Supplier<Fault> faults = () -> Fault.NONE;
@@ -84,7 +84,7 @@ final class SimulatedStack implements BackendWriter.Authority, AutoCloseable {
 
     /** The stack starts right after the import of the backend's state. */
     SimulatedStack(MotoBackends moto, String key, SshSigner signer) {
-        this.laptop = new Laptop(moto, key);
+        this.laptop = new OutsideClient(moto, key);
         this.backend = moto.backend(key, MotoBackends.BOTH_LOCKS);
         this.real = MotoBackends.open(backend);
         this.signer = signer;
@@ -289,7 +289,7 @@ final class SimulatedStack implements BackendWriter.Authority, AutoCloseable {
     @Override
     public BackendSnapshot.Cluster cluster() {
         return new BackendSnapshot.Cluster(
-                Optional.of(new StateMark(STACK, "lineage", serial, digest(state))), locked, order);
+                Optional.of(new BackendMark(STACK, "lineage", serial, digest(state))), locked, order);
     }
 
     @Override

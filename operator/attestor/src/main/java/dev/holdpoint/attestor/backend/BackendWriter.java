@@ -3,12 +3,12 @@ package dev.holdpoint.attestor.backend;
 import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.backend.BackendFlow;
 import dev.holdpoint.core.backend.BackendLock;
+import dev.holdpoint.core.backend.BackendMark;
 import dev.holdpoint.core.backend.BackendSnapshot;
 import dev.holdpoint.core.backend.BackendSnapshot.StateObject;
 import dev.holdpoint.core.backend.BackendStatus;
 import dev.holdpoint.core.backend.BackendStatus.Reason;
 import dev.holdpoint.core.backend.BackendStep;
-import dev.holdpoint.core.backend.StateMark;
 import dev.holdpoint.core.digest.Md5;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.BackendHistory;
@@ -116,7 +116,7 @@ public final class BackendWriter {
                 head.revision(),
                 digest,
                 md5,
-                StateMark.verify(head.metadata(), backend.address(), signer.key()::equals)
+                BackendMark.verify(head.metadata(), backend.address(), signer.key()::equals)
                         .filter(mark -> mark.digest().equals(digest)));
     }
 

@@ -3,9 +3,9 @@ package dev.holdpoint.attestor.backend;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.core.backend.BackendMark;
 import dev.holdpoint.core.backend.BackendSnapshot;
 import dev.holdpoint.core.backend.BackendSnapshot.Order;
-import dev.holdpoint.core.backend.StateMark;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.BackendHistory;
 import dev.holdpoint.core.ledger.BackendRecorded;
@@ -110,7 +110,7 @@ final class StackAuthority implements BackendWriter.Authority {
         StateView state = new StateView(stackState());
         current = state.current();
         return new BackendSnapshot.Cluster(
-                current.map(it -> new StateMark(stack, it.lineage, it.serial, Sha256.parse(it.digest))),
+                current.map(it -> new BackendMark(stack, it.lineage, it.serial, Sha256.parse(it.digest))),
                 state.lock().isPresent(),
                 unendedOrder(state));
     }

@@ -2,7 +2,7 @@ package dev.holdpoint.cli.recover;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.core.approval.SshPublicKey;
-import dev.holdpoint.core.backend.StateMark;
+import dev.holdpoint.core.backend.BackendMark;
 import dev.holdpoint.ports.backend.BackendStore;
 import dev.holdpoint.ports.backend.BackendStores;
 import dev.holdpoint.ports.backend.S3Backend;
@@ -30,10 +30,10 @@ record MarkedVersions(ChangeRepository repository, Map<String, S3Backend> backen
             for (String version : store.versions()) {
                 Map<String, String> metadata =
                         store.head(version).map(BackendStore.Head::metadata).orElse(Map.of());
-                Optional<CopyChooser.Intact> intact = StateMark.verify(metadata, backend.address(), any -> true)
+                Optional<CopyChooser.Intact> intact = BackendMark.verify(metadata, backend.address(), any -> true)
                         .filter(mark -> mark.stack().equals(stack))
                         .map(mark -> new StateIdentity(stack, mark.lineage(), mark.serial(), mark.digest()))
-                        .filter(state -> StateMark.verify(metadata, backend.address(), key -> wanted.test(state, key))
+                        .filter(state -> BackendMark.verify(metadata, backend.address(), key -> wanted.test(state, key))
                                 .isPresent())
                         .flatMap(state -> store.read(version).flatMap(content -> intact(state, content.bytes())));
                 if (intact.isPresent()) {

@@ -16,7 +16,7 @@ import dev.holdpoint.attestor.housekeeping.SettingsRecorder;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.init.RoleKeys;
-import dev.holdpoint.core.backend.StateMark;
+import dev.holdpoint.core.backend.BackendMark;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Fact;
@@ -193,7 +193,7 @@ class RecoverCommandTest {
     }
 
     private void writtenBack(long serial, String signer, byte[] body) {
-        StateMark mark = new StateMark(Shop.STACK, "one", serial, Sha256.of(state("one", serial)));
+        BackendMark mark = new BackendMark(Shop.STACK, "one", serial, Sha256.of(state("one", serial)));
         versions.addFirst(
                 new BackendStore.Content(new BackendStore.Head("", mark.metadata(OBJECT, shop.key(signer))), body));
     }

@@ -22,7 +22,7 @@ public record BackendSnapshot(Settings settings, BackendStanding standing, Clust
      * @param locked whether an apply has the stack's lock, so that the state is not final
      * @param order the one that has a pod, or is about to get one, and has no end in the ledger
      */
-    public record Cluster(Optional<StateMark> state, boolean locked, Optional<Order> order) {}
+    public record Cluster(Optional<BackendMark> state, boolean locked, Optional<Order> order) {}
 
     /** @param claimed whether its pod has taken the stack's lock, now or earlier */
     public record Order(long number, String commit, boolean claimed) {}
@@ -31,11 +31,11 @@ public record BackendSnapshot(Settings settings, BackendStanding standing, Clust
     public record Bucket(Optional<StateObject> object, List<BackendLock> locks, Optional<String> checksum) {}
 
     /** @param mark present if the attestor signed it for this address and this body */
-    public record StateObject(String revision, Sha256 digest, Md5 md5, Optional<StateMark> mark) {}
+    public record StateObject(String revision, Sha256 digest, Md5 md5, Optional<BackendMark> mark) {}
 
     /** Whether the object has the cluster's state. */
     boolean isCurrent() {
-        return cluster.state.isPresent() && objectDigest().equals(cluster.state.map(StateMark::digest));
+        return cluster.state.isPresent() && objectDigest().equals(cluster.state.map(BackendMark::digest));
     }
 
     boolean isMarkedCurrent() {

@@ -12,7 +12,7 @@ public sealed interface BackendStep {
     record RemoveChecksum(String md5) implements BackendStep {}
 
     /** @param replaced the object's revision; empty if there is no object */
-    record WriteState(StateMark state, Optional<String> replaced) implements BackendStep {}
+    record WriteState(BackendMark state, Optional<String> replaced) implements BackendStep {}
 
     record AddChecksum(String md5) implements BackendStep {}
 

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * Names a state that Holdpoint wrote to a backend. The attestor signs it together with the object's address, and stores it as
  * the object's metadata. An engine's write drops the metadata.
  */
-public record StateMark(String stack, String lineage, long serial, Sha256 digest) {
+public record BackendMark(String stack, String lineage, long serial, Sha256 digest) {
     private static final String NAMESPACE = "holdpoint-backend-mark";
     private static final String MARK = "holdpoint-mark";
     private static final String SIGNATURE = "holdpoint-signature";
@@ -31,7 +31,7 @@ public record StateMark(String stack, String lineage, long serial, Sha256 digest
     }
 
     /** Empty unless a trusted key signed a mark for this address. The caller compares the digest with the object's body. */
-    public static Optional<StateMark> verify(
+    public static Optional<BackendMark> verify(
             Map<String, String> metadata, String address, Predicate<SshPublicKey> trusted) {
         // Some stores capitalize the names.
         Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -43,13 +43,13 @@ public record StateMark(String stack, String lineage, long serial, Sha256 digest
                                         decode(values.getOrDefault(SIGNATURE, "")), signed(address, text), NAMESPACE)
                                 instanceof SignatureCheck.Good good
                         && trusted.test(good.key())
-                ? Optional.of(new StateMark(
+                ? Optional.of(new BackendMark(
                         mark.group(1), mark.group(4), Long.parseLong(mark.group(2)), Sha256.parse(mark.group(3))))
                 : Optional.empty();
     }
 
     /** Whether this is that state, or an earlier one of the same stack and lineage. */
-    boolean isNoNewerThan(StateMark other) {
+    boolean isNoNewerThan(BackendMark other) {
         return equals(other) || (stack.equals(other.stack) && lineage.equals(other.lineage) && serial < other.serial);
     }
 

@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 
 /** Reads and writes one backend as engines do, with none of Holdpoint's code. */
-record Laptop(MotoBackends moto, String key) {
+record OutsideClient(MotoBackends moto, String key) {
     private static final String LOCK = "{\"ID\":\"5c1f\",\"Who\":\"ada@laptop\",\"Created\":\"2027-01-02T02:00:00Z\"}";
 
     Optional<String> state() {
