@@ -8,7 +8,6 @@ import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.ledger.EntryKind;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.e2e.backend.MotoBackends;
-import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.ports.CopyHealth;
 import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.ports.run.RunKind;
@@ -21,12 +20,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,7 +100,8 @@ class BackendRunTest {
             spec.source.files.getFirst().path = "shop/second.tf";
         });
         approve();
-        attestUntil(() -> shop.status().message.contains("was removed"));
+        shop.roles.attest();
+        assertThat(shop.status().message).contains("was removed");
         assertThat(shop.status().waiting.reason).isEqualTo("Backend");
         assertThat(shop.status().waiting.command).isEqualTo("holdpoint resume shop-prod");
         assertThat(ledger().lastOrder(Shop.STACK)).isOne();
@@ -144,21 +142,9 @@ class BackendRunTest {
     }
 
     private void release() {
-        attestUntil(() -> shop.status().phase == Phase.Approved);
+        shop.roles.attest();
+        assertThat(shop.status().phase).as(shop.status().message).isEqualTo(Phase.Approved);
         shop.roles.name(ShopAtWork.POD);
-        attestUntil(
-                () -> ledger().intent(Shop.STACK, shop.status().approval.order).isPresent());
-    }
-
-    private void attestUntil(BooleanSupplier done) {
-        Wait.until("the attestor has looked at the backend", Duration.ofMinutes(2), () -> {
-            shop.roles.attest();
-            if (done.getAsBoolean()) {
-                return true;
-            }
-            assertThat(shop.status().message).contains("being checked");
-            return false;
-        });
     }
 
     /** The periodic task runs after an idle minute. */

@@ -12,6 +12,7 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.OutsideState;
 import dev.holdpoint.e2e.aws.MotoAccount;
+import dev.holdpoint.e2e.backend.MotoBackends;
 import dev.holdpoint.ports.run.RunApi.Assignment;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
@@ -82,7 +83,9 @@ final class BackendTakeInTest {
                 argument("endpoints.s3", account.endpoint.toString()),
                 argument("use_path_style", "true"),
                 argument("use_lockfile", "true"));
+        backend.acceptPlanAccess = true;
         place = new RestoreShop(folder, BASE, stack -> stack.backend = backend);
+        place.world.backends = Optional.of((repository, signed) -> MotoBackends.open(signed));
         place.store(Shop.STACK, cluster);
     }
 
@@ -114,6 +117,7 @@ final class BackendTakeInTest {
         assertThat(place.status().tier).isEqualTo(TierName.High);
         assertThat(place.complete(place.approve()).outside()).hasValue(named(outside, false));
         assertThat(place.current()).isEqualTo(StateTakeInTest.withSerial(outside, 41));
+        assertWrittenBack();
     }
 
     @Test
@@ -141,6 +145,9 @@ final class BackendTakeInTest {
 
     @Test
     void a_missing_object_can_only_be_discarded() {
+        // At an address that it never used, the attestor writes the state without being asked.
+        assertWrittenBack();
+        s3.deleteObject(it -> it.bucket(BUCKET).key(key));
         assertThat(place.restore("--from-backend").output()).contains("does not exist", "`--discard`");
 
         place.open("--from-backend", "--discard");
@@ -150,6 +157,7 @@ final class BackendTakeInTest {
         assertThat(place.complete(place.approve()).outside())
                 .hasValue(new OutsideState(Optional.empty(), true, Optional.empty()));
         assertThat(StateTakeInTest.withSerial(place.current(), 0)).isEqualTo(StateTakeInTest.withSerial(cluster, 0));
+        assertWrittenBack();
     }
 
     @Test
@@ -182,6 +190,16 @@ final class BackendTakeInTest {
         assertThat(place.published("REVIEW.md"))
                 .contains("`terraform_data.queue`")
                 .doesNotContain("| 41 |");
+    }
+
+    private void assertWrittenBack() {
+        place.shop.backendSchedule().run();
+        assertThat(get(key)).isEqualTo(place.current());
+        assertThat(get(key + ".tflock")).contains("\"ID\":\"holdpoint-" + Shop.STACK + "\"");
+    }
+
+    private static String get(String name) {
+        return s3.getObjectAsBytes(it -> it.bucket(BUCKET).key(name)).asUtf8String();
     }
 
     private static void put(String name, String content) {
