@@ -86,7 +86,7 @@ public final class BackendWriter {
                 if (step instanceof BackendStep.Rest(var status)) {
                     return new Result(status, Optional.of(seen));
                 }
-                unrecorded = step instanceof BackendStep.Record entry ? entry.meanwhile() : Optional.empty();
+                unrecorded = step instanceof BackendStep.Append entry ? entry.meanwhile() : Optional.empty();
                 perform(step, seen, authority, store);
             }
             throw new Stalled(backend.address() + " does not keep what Holdpoint writes; check that the store supports"
@@ -130,7 +130,7 @@ public final class BackendWriter {
             case BackendStep.WriteState(var state, var replaced) ->
                 store.write(authority.state(), state.metadata(backend.address(), signer), replaced);
             case BackendStep.AddChecksum(var md5) -> store.addChecksum(md5);
-            case BackendStep.Record entry ->
+            case BackendStep.Append entry ->
                 authority.record(new BackendRecorded(
                         seen.settings().stack(),
                         backend.address(),

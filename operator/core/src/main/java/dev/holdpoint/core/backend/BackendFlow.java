@@ -131,7 +131,7 @@ public final class BackendFlow {
     }
 
     private static BackendStep lose(BackendSnapshot seen) {
-        return new BackendStep.Record(
+        return new BackendStep.Append(
                 seen.isKnown() ? BackendMode.LOCK_LOST : BackendMode.FOREIGN_WRITE,
                 Optional.of(BackendStatus.lost(seen)));
     }
@@ -141,7 +141,7 @@ public final class BackendFlow {
     }
 
     private static BackendStep record(BackendMode mode) {
-        return new BackendStep.Record(mode, Optional.empty());
+        return new BackendStep.Append(mode, Optional.empty());
     }
 
     private static BackendStep rest(BackendStatus status) {

@@ -17,7 +17,7 @@ public sealed interface BackendStep {
     record AddChecksum(String md5) implements BackendStep {}
 
     /** @param meanwhile the status if the ledger cannot be written */
-    record Record(BackendMode mode, Optional<BackendStatus> meanwhile) implements BackendStep {}
+    record Append(BackendMode mode, Optional<BackendStatus> meanwhile) implements BackendStep {}
 
     /** Nothing is left to do until a fact changes. */
     record Rest(BackendStatus status) implements BackendStep {}
