@@ -37,18 +37,20 @@ public record TakeIns(History history) {
     /** The same after these first entries. */
     public SortedSet<Long> awaited(String stack, List<Proven> entries) {
         Map<String, SortedSet<Long>> awaited = new HashMap<>();
-        Set<String> stopped = new HashSet<>();
-        entries.forEach(proven -> follow(proven, awaited, stopped));
+        Set<String> paused = new HashSet<>();
+        Set<String> lost = new HashSet<>();
+        entries.forEach(proven -> follow(proven, awaited, paused, lost));
         return awaited.getOrDefault(stack, new TreeSet<>());
     }
 
     /** The numbers of the entries that the answers rest on, which a checkpoint must carry. */
     Set<Long> decisive() {
         Map<String, SortedSet<Long>> awaited = new HashMap<>();
-        Set<String> stopped = new HashSet<>();
+        Set<String> paused = new HashSet<>();
+        Set<String> lost = new HashSet<>();
         Set<Long> numbers = new HashSet<>();
         for (Proven proven : history.proven()) {
-            if (follow(proven, awaited, stopped)) {
+            if (follow(proven, awaited, paused, lost)) {
                 numbers.add(proven.entry().number());
             }
         }
@@ -58,12 +60,15 @@ public record TakeIns(History history) {
     /**
      * Updates the awaited pull requests by stack, and returns whether the entry matters.
      *
-     * @param stopped the waiting stacks that were paused since
+     * @param paused the waiting stacks that were paused since
+     * @param lost the waiting stacks whose backend was lost since
      */
-    private boolean follow(Proven proven, Map<String, SortedSet<Long>> awaited, Set<String> stopped) {
-        stopped.retainAll(awaited.keySet());
+    private boolean follow(Proven proven, Map<String, SortedSet<Long>> awaited, Set<String> paused, Set<String> lost) {
+        paused.retainAll(awaited.keySet());
+        lost.retainAll(awaited.keySet());
         Optional<Named> named = named(proven);
         if (named.isPresent()) {
+            lost.remove(named.get().stack());
             named.get()
                     .outside()
                     .pullRequest()
@@ -74,16 +79,23 @@ public record TakeIns(History history) {
         if (awaited.isEmpty()) {
             return false;
         }
+        if (proven.fact() instanceof BackendRecorded backend && backend.mode().isLost()) {
+            return awaited.containsKey(backend.stack()) && lost.add(backend.stack());
+        }
         Fact fact = proven.fact() instanceof LedgerGap gap ? gap.pause() : proven.fact();
         if (fact instanceof Intervention entry && !entry.action().endsApply()) {
             List<String> stacks = awaited.keySet().stream()
                     .filter(it -> entry.coversAll() || it.equals(entry.stack()))
                     .toList();
             if (entry.action() == InterventionRequest.Action.PAUSE) {
-                stopped.addAll(stacks);
-            } else if (!stopped.removeAll(stacks) && !entry.coversAll()) {
-                // The signer of a resume that ends a pause, or covers all stacks, may not know of the take-in.
-                awaited.remove(entry.stack());
+                paused.addAll(stacks);
+            } else {
+                // The signer of a resume that covers all stacks, or ends another hold, may not know of the take-in.
+                boolean endsPause = paused.removeAll(stacks);
+                boolean endsLoss = lost.remove(entry.stack());
+                if (!entry.coversAll() && !endsPause && !endsLoss) {
+                    awaited.remove(entry.stack());
+                }
             }
             return !stacks.isEmpty();
         }

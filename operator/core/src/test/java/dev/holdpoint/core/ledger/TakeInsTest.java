@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.backend.BackendMode;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import java.time.Instant;
@@ -74,6 +75,17 @@ class TakeInsTest {
         return List.of(
                 new TakeIns(book.history()),
                 new TakeIns(((Chain.Result.Sound) Chain.resume(book.entries.getLast())).history()));
+    }
+
+    @Test
+    void a_resume_after_a_lost_lock_leaves_the_wait() {
+        takeIn(12);
+        book.add(new BackendRecorded(
+                Book.STACK, "s3://states/shop", List.of(), BackendMode.LOCK_LOST, Optional.empty()));
+        resume(InterventionRequest.ALL_STACKS);
+        resume(Book.STACK);
+
+        assertAwaited(12L);
     }
 
     @Test
