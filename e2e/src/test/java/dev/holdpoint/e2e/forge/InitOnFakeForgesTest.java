@@ -178,6 +178,18 @@ class InitOnFakeForgesTest {
             assertThat(Files.readString(roles)).contains("toset([\"plan\", \"apply\"])", "\n    apply = ");
             assertThat(AwsApplyRoles.enable(pc.folder, "web")).isEmpty();
 
+            assertThat(init(gitlab, "--emergency-role", "${file(x)}@shop.example")
+                            .output())
+                    .contains("takes the email address");
+            Path emergency = roles.resolveSibling("emergency.tf");
+            assertThat(emergency).doesNotExist();
+            assertThat(init(gitlab, "--emergency-role", "on-call@shop.example").output())
+                    .contains("stop accidents only", "AWS account 123456789012", "aws-roles apply");
+            assertThat(emergency).content().contains("\"on-call@shop.example\"", "aws:MultiFactorAuthPresent");
+            assertThat(init(gitlab, "--emergency-role", "other@shop.example").output())
+                    .contains("stays as it is");
+            assertThat(emergency).content().doesNotContain("other@");
+
             Files.move(pc.folder.root(), temp.resolve("first"));
             pc.environment.put("HOLDPOINT_TOKEN", gitlab.token("ada"));
             assertThat(init(gitlab, "--approver", "ada", "--observe").output())

@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 /** The subcommands of {@code stack}. */
 @Command(
         mixinStandardHelpOptions = true,
-        description = "Adds, moves and retires stacks by pull request.",
-        subcommands = {StackAddCommand.class, StackMoveCommand.class, StackRetireCommand.class})
+        description = "Adds, moves and retires stacks by pull request, and prints their inputs.",
+        subcommands = {StackAddCommand.class, StackMoveCommand.class, StackRetireCommand.class, StackInputsCommand.class
+        })
 public final class StackCommand {}

@@ -3,17 +3,16 @@ package dev.holdpoint.cli.cutover;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Mappers;
-import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import dev.holdpoint.cli.folder.AwsApplyRoles;
+import dev.holdpoint.cli.folder.AwsModule;
 import dev.holdpoint.cli.folder.InstallFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Checks that the stack's applies will have credentials. Only an approved apply gets the apply identity, so no check can try it.
@@ -46,21 +45,18 @@ record ApplyIdentity(StackFile file, String engine) {
     /** Adds the apply role to the modules that {@code init} wrote. A module's local state shows whether the user has applied that. */
     private List<Finding> awsRoles(InstallFolder folder) {
         List<Path> edited;
-        List<Path> modules;
-        try (Stream<Path> children = Files.list(folder.root())) {
+        try {
             edited = AwsApplyRoles.enable(folder, name());
-            modules = children.filter(it -> it.getFileName().toString().startsWith("aws-roles")
-                            && Files.exists(it.resolve("stack-" + name() + ".tf")))
-                    .sorted()
-                    .toList();
         } catch (IOException e) {
             throw UserError.badInput(
                     "cannot add the apply role to the modules in " + folder.root() + ": " + e.getMessage());
         }
         List<Finding> all = new ArrayList<>();
-        for (Path module : modules) {
-            String apply = engine + " -chdir=" + ShellWord.of(module) + " init && " + engine + " -chdir="
-                    + ShellWord.of(module) + " apply";
+        for (AwsModule roles : AwsModule.all(folder).stream()
+                .filter(it -> Files.exists(it.stackFile(name())))
+                .toList()) {
+            Path module = roles.root();
+            String apply = roles.applyCommand(engine);
             Path state = module.resolve("terraform.tfstate");
             boolean local = state.toFile().length() > 0;
             if (local && hasApplyRole(state)) {

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Leaves an observing stack's apply role out of the roles' Terraform module, and adds it at the cutover. */
 public final class AwsApplyRoles {
@@ -24,20 +23,16 @@ public final class AwsApplyRoles {
     /** Adds the stack's apply role to each module that lacks it. Returns those modules, which an administrator must then apply. */
     public static List<Path> enable(InstallFolder folder, String stack) throws IOException {
         List<Path> edited = new ArrayList<>();
-        try (Stream<Path> all = Files.list(folder.root())) {
-            for (Path module : all.filter(it -> it.getFileName().toString().startsWith("aws-roles"))
-                    .sorted()
-                    .toList()) {
-                Path file = module.resolve("stack-" + stack + ".tf");
-                String text = Files.isRegularFile(file) ? Files.readString(file) : "";
-                if (text.contains(PLAN)) {
-                    Files.writeString(
-                            file,
-                            text.replace(PLAN, BOTH)
-                                    .replace(ONLY_POLICY, POLICY)
-                                    .replace("    # apply = ", "    apply = "));
-                    edited.add(module);
-                }
+        for (AwsModule module : AwsModule.all(folder)) {
+            Path file = module.stackFile(stack);
+            String text = Files.isRegularFile(file) ? Files.readString(file) : "";
+            if (text.contains(PLAN)) {
+                Files.writeString(
+                        file,
+                        text.replace(PLAN, BOTH)
+                                .replace(ONLY_POLICY, POLICY)
+                                .replace("    # apply = ", "    apply = "));
+                edited.add(module.root());
             }
         }
         return edited;

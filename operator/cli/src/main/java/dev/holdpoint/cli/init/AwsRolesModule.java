@@ -2,8 +2,9 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.folder.AwsApplyRoles;
+import dev.holdpoint.cli.folder.AwsModule;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.cli.init.CloudAnswers.Pair;
@@ -38,9 +39,9 @@ final class AwsRolesModule {
     private final boolean observe;
     private final Map<String, Path> modules = new LinkedHashMap<>();
     private final Map<Path, String> files = new LinkedHashMap<>();
-    private final Map<String, String> steps = new LinkedHashMap<>();
+    private final Map<Path, String> steps = new LinkedHashMap<>();
     private final Set<String> arns = new HashSet<>();
-    private final Set<String> unrestricted = new LinkedHashSet<>();
+    private final Set<String> notes = new LinkedHashSet<>();
     private boolean issuerSought;
     private Optional<String> issuer = Optional.empty();
 
@@ -67,11 +68,7 @@ final class AwsRolesModule {
                                 template("state.tf").replace("@STACK@", stack).replace("@BUCKET@", bucket))
                         .orElse("");
         addIfAbsent(module.resolve("stack-" + stack + ".tf"), observe ? AwsApplyRoles.without(text) : text);
-        String program = program(spec.engine.name) + " -chdir=" + ShellWord.of(module.normalize());
-        steps.putIfAbsent(
-                account,
-                "Create the roles, as an administrator of AWS account " + account + ": " + program + " init && "
-                        + program + " apply");
+        addStep(module, Optional.of(account), spec.engine.name);
         String partition = region.startsWith("cn-") ? "aws-cn" : region.startsWith("us-gov-") ? "aws-us-gov" : "aws";
         String arn = "arn:" + partition + ":iam::" + account + ":role/" + name;
         Pair roles = new Pair(arn + "-plan", arn + "-apply");
@@ -84,10 +81,50 @@ final class AwsRolesModule {
         for (Path module : modules.values()) {
             files.computeIfPresent(
                     module.resolve("stack-" + limits.draft().stack().name() + ".tf"), (file, text) -> {
-                        limits.warning().ifPresent(unrestricted::add);
+                        limits.warning().ifPresent(notes::add);
                         return text + limits.fill(template("limits.tf"));
                     });
         }
+    }
+
+    private void addStep(Path module, Optional<String> account, EngineName engine) {
+        steps.putIfAbsent(
+                module,
+                "Create the roles, as an administrator of "
+                        + account.map(it -> "AWS account " + it).orElse("their AWS account") + ": "
+                        + new AwsModule(module).applyCommand(program(engine)));
+    }
+
+    /**
+     * Adds the emergency role to the module of each account, old or new.
+     *
+     * @param email gets the alarm
+     */
+    void addEmergencyRole(String email) {
+        if (!email.matches("[-\\w.+']+@[-\\w]+(\\.[-\\w]+)+")) {
+            throw UserError.badInputLine(
+                    "--emergency-role takes the email address that gets the alarm, such as on-call@example.com");
+        }
+        Map<Path, Optional<String>> all = new LinkedHashMap<>();
+        AwsModule.all(folder).forEach(it -> all.put(it.root(), it.account()));
+        modules.forEach((account, module) -> all.put(module, Optional.of(account)));
+        if (all.isEmpty()) {
+            throw UserError.badInputLine("--emergency-role adds to the roles that --aws-account writes, and "
+                    + folder.root() + " has none. To create such a role yourself, see docs/operate/emergencies.md");
+        }
+        all.forEach((module, account) -> {
+            Path file = module.resolve("emergency.tf");
+            if (Files.exists(file)) {
+                notes.add(file + " exists and stays as it is. Edit the alarm's address there.");
+            } else {
+                files.put(file, template("emergency.tf").replace("@EMAIL@", email));
+                addStep(module, account, EngineName.Terraform);
+                notes.add(
+                        "The emergency role is an administrator that applies without approval. Its denials stop accidents only,"
+                                + " and have not been tried against real IAM. Confirm the subscription that " + email
+                                + " gets, and rehearse docs/operate/emergencies.md.");
+            }
+        });
     }
 
     private Path module(String account, String region) {
@@ -178,7 +215,7 @@ final class AwsRolesModule {
     }
 
     List<String> warnings() {
-        List<String> warnings = new ArrayList<>(unrestricted);
+        List<String> warnings = new ArrayList<>(notes);
         if (!modules.isEmpty()) {
             warnings.add((observe
                             ? "A new plan role can read most of the account, including its secrets. You can narrow it in "

@@ -148,6 +148,10 @@ public final class InitCommand extends CliCommand {
         if (hasStacks) {
             List<Path> written = run.write();
             key.ifPresent(it -> sign(context, folder, written, it));
+        } else {
+            NewFiles roles = new NewFiles();
+            roles.add(run.stacks().cloud().roles().files());
+            roles.write();
         }
         printSteps(context, folder, run.stacks(), forRoster, List.of());
     }

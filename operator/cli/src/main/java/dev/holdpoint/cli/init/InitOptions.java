@@ -172,6 +172,13 @@ final class InitOptions {
             description = "where keys and tokens wait for install (default: below ~/.local/state/holdpoint)")
     Path secrets;
 
+    @Option(
+            names = "--emergency-role",
+            paramLabel = "EMAIL",
+            description =
+                    "add an AWS role for applies outside Holdpoint, with MFA and an alarm to this address; also on a later run")
+    String emergencyRole;
+
     @Option(names = "--yes", description = "accept all defaults, and write without confirmation")
     boolean yes;
 

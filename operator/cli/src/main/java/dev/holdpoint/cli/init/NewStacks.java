@@ -111,6 +111,8 @@ record NewStacks(
                     local,
                     new CiReport(proposed.isPresent() ? List.of() : CiFiles.check(index), template.observe()));
             local.checkFlags(found.stacks);
+            Optional.ofNullable(context.options().emergencyRole)
+                    .ifPresent(template.cloud().roles()::addEmergencyRole);
             return found;
         } catch (IOException e) {
             throw UserError.badInputLine("cannot read the checkout: " + e.getMessage());

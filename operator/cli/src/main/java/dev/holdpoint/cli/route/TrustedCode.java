@@ -6,10 +6,9 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.cli.clone.LastApply;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
-import dev.holdpoint.core.ledger.ChangeEnded;
-import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.scan.InputPaths;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.proposal.SettingsEdit;
@@ -96,14 +95,6 @@ record TrustedCode(LedgerSettings ledger, UserTerminal terminal) {
     }
 
     private Optional<String> lastApplied(String stack) {
-        History history = ledger.history();
-        return history.proven().reversed().stream()
-                .flatMap(it -> it.fact() instanceof ChangeEnded end && history.isFullApply(end)
-                        ? end.order().stream()
-                        : Stream.empty())
-                .filter(order -> order.place().stack().equals(stack))
-                .findFirst()
-                .flatMap(order -> history.approval(order.place()))
-                .map(it -> it.template().subject().changeCommit());
+        return LastApply.of(ledger.history(), stack).commit();
     }
 }

@@ -1,0 +1,51 @@
+package dev.holdpoint.cli.folder;
+
+import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.settings.SettingsReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The root module that {@code init} wrote for the roles of one AWS account. */
+public record AwsModule(Path root) {
+    private static final Pattern ACCOUNT = Pattern.compile("allowed_account_ids\\s*=\\s*\\[\\s*\"([0-9]{12})\"");
+
+    /** Sorted by name, so the first account's module is first. */
+    public static List<AwsModule> all(InstallFolder folder) {
+        if (!Files.isDirectory(folder.root())) {
+            return List.of();
+        }
+        try (Stream<Path> children = Files.list(folder.root())) {
+            return children.filter(it -> it.getFileName().toString().startsWith("aws-roles") && Files.isDirectory(it))
+                    .sorted()
+                    .map(AwsModule::new)
+                    .toList();
+        } catch (IOException e) {
+            throw UserError.badInput("cannot list " + folder.root() + ": " + e.getMessage());
+        }
+    }
+
+    /** Empty if the user has removed it from {@code main.tf}. */
+    public Optional<String> account() {
+        return Optional.of(root.resolve("main.tf"))
+                .filter(Files::exists)
+                .flatMap(main ->
+                        ACCOUNT.matcher(SettingsReader.text(main)).results().findFirst())
+                .map(found -> found.group(1));
+    }
+
+    public Path stackFile(String stack) {
+        return root.resolve("stack-" + stack + ".tf");
+    }
+
+    /** The command with which an administrator applies the module. */
+    public String applyCommand(String engine) {
+        String program = engine + " -chdir=" + ShellWord.of(root.normalize());
+        return program + " init && " + program + " apply";
+    }
+}
