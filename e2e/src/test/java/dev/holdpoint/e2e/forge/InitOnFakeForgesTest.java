@@ -136,7 +136,8 @@ class InitOnFakeForgesTest {
             dynamodb_table = "locks"
           }
         }
-        resource "terraform_data" "web" {}
+        provider "aws" { region = "eu-west-1" }
+        resource "aws_sns_topic" "web" {}
         """;
             pc.push(
                     gitlab.gitUrl(),
@@ -189,6 +190,28 @@ class InitOnFakeForgesTest {
             assertThat(init(gitlab, "--emergency-role", "other@shop.example").output())
                     .contains("stays as it is");
             assertThat(emergency).content().doesNotContain("other@");
+
+            Files.move(pc.folder.root(), temp.resolve("observing"));
+            Cli kept = init(
+                    gitlab,
+                    "--approver",
+                    "ada",
+                    "--aws-account",
+                    "123456789012",
+                    "--write-back",
+                    "--secrets",
+                    temp.resolve("kept").toString());
+            assertThat(kept.output())
+                    .contains(
+                            "web: s3://states/web.tfstate, locked",
+                            "role/holdpoint-attestor",
+                            "doctor --stack dns",
+                            "\"s3:DeleteObjectVersion\"");
+            assertThat(pc.verify().exit()).isZero();
+            assertThat(pc.stack("web").at("/backend/config").findValuesAsText("name"))
+                    .contains("key", "dynamodb_table");
+            assertThat(InitWorkstation.contents(roles.getParent()))
+                    .containsKeys("attestor.tf", "written-back/web.json", "denied/dns.json", "stack-web.deny.tf");
 
             Files.move(pc.folder.root(), temp.resolve("first"));
             pc.environment.put("HOLDPOINT_TOKEN", gitlab.token("ada"));

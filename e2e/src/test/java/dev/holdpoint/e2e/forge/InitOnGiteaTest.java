@@ -557,7 +557,10 @@ class InitOnGiteaTest {
                 "123",
                 "123456789012",
                 "eu-west-1",
-                "no");
+                "no",
+                "s3://A",
+                "s3://shop-copies/prod",
+                "eu-north-1");
 
         refused(pc.type(Stream.concat(answers.stream(), Stream.of("")).toList(), flags), "cancelled");
         String said =
@@ -573,6 +576,7 @@ class InitOnGiteaTest {
                         "--aws-account takes an account ID",
                         "AWS_REGION=eu-west-1");
         JsonNode written = InitWorkstation.spec(pc.folder.repository());
+        assertThat(written.at("/stateCopies").toString()).contains("shop-copies", "eu-north-1");
         assertThat(written.at("/forge/requires").toString()).isEqualTo("[\"SignedCommits\"]");
         assertThat(written.at("/forge/mergeOtherEdits").asBoolean()).isTrue();
         assertThat(written.at("/commits/operatorEmail").asText()).isEqualTo("operator@shop.example");

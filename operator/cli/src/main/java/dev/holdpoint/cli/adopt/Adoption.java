@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -48,7 +47,7 @@ public final class Adoption {
         Adoption adoption = new Adoption(index, notes);
         StackFiles files = new StackFiles(out);
         List<StackDraft> drafts =
-                adoption.drafts(options, files, (spec, state) -> {}, (stack, spec, use) -> Optional.empty());
+                adoption.drafts(options, files, (spec, state, s3) -> {}, (stack, spec, use) -> Optional.empty());
         Files.createDirectories(out);
         List<AdoptedStack> stacks = new ArrayList<>();
         for (StackDraft draft : drafts) {
@@ -63,6 +62,15 @@ public final class Adoption {
             stacks.add(reported(draft, file));
         }
         return adoption.report(stacks);
+    }
+
+    /** Edits a stack before it is validated. */
+    public interface Adjustment {
+        /**
+         * @param state the address of the stack's present state
+         * @param s3 the arguments of its backend that write-back needs; empty unless that is S3
+         */
+        void apply(StackSpec spec, Optional<String> state, Map<String, String> s3);
     }
 
     /** The stacks of a checkout before any is written. */
@@ -88,7 +96,6 @@ public final class Adoption {
      * Like {@link #run}, but writes nothing. Stacks that {@code out} already has keep their names.
      *
      * @param heading the first comment of each file
-     * @param adjust edits each stack before it is validated; it also gets the address of the stack's present state
      */
     public static Preview preview(
             RepositoryIndex index,
@@ -96,7 +103,7 @@ public final class Adoption {
             Path out,
             List<String> notes,
             String heading,
-            BiConsumer<StackSpec, Optional<String>> adjust,
+            Adjustment adjust,
             CloudUse.Identities identities,
             BiPredicate<String, StackSpec> mayBeStaging) {
         Adoption adoption = new Adoption(index, notes);
@@ -119,10 +126,7 @@ public final class Adoption {
     }
 
     private List<StackDraft> drafts(
-            AdoptOptions options,
-            StackFiles files,
-            BiConsumer<StackSpec, Optional<String>> adjust,
-            CloudUse.Identities identities) {
+            AdoptOptions options, StackFiles files, Adjustment adjust, CloudUse.Identities identities) {
         check(options, files);
         Map<String, Deployment> named = StackNames.of(deployments(), index.name(), files::pathOf);
         StackDrafter drafter = new StackDrafter(index, found, options, named);
@@ -133,7 +137,7 @@ public final class Adoption {
             if (options.observe()) {
                 ObservedBackend.applyTo(draft);
             }
-            adjust.accept(draft.spec, draft.ownState);
+            adjust.apply(draft.spec, draft.ownState, WriteBackArguments.of(draft));
             if (draft.reasons.isEmpty()) {
                 draft.spec.cloud =
                         identities.of(draft.name, draft.spec, draft.cloudUse).orElse(null);

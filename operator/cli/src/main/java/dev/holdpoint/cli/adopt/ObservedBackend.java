@@ -197,7 +197,7 @@ final class ObservedBackend {
         draft.cloudUse = use;
     }
 
-    private static BackendArgument argument(Map.Entry<String, String> entry) {
+    static BackendArgument argument(Map.Entry<String, String> entry) {
         BackendArgument argument = new BackendArgument();
         argument.name = entry.getKey();
         argument.value = entry.getValue();

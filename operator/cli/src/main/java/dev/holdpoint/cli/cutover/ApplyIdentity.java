@@ -21,7 +21,7 @@ import java.util.List;
  */
 record ApplyIdentity(StackFile file, String engine) {
     List<Finding> findings() {
-        StackSpec spec = file.enforcing().getSpec();
+        StackSpec spec = file.next().getSpec();
         String edit = file.howToEdit();
         List<Finding> all = new ArrayList<>();
         if (spec.cloud != null && has(spec.cloud.plan) && !has(spec.cloud.apply)) {

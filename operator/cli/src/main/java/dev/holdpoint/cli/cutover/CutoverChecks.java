@@ -34,16 +34,15 @@ import java.util.stream.Stream;
  * @param cluster any of the stacks, which are all in one repository
  */
 record CutoverChecks(
-        ClusterStack cluster, List<StackFile> files, String engine, Clock clock, Consumer<String> progress) {
+        ClusterStack cluster, List<StackFile> files, Workplace user, Clock clock, Consumer<String> progress) {
     DoctorReport report(boolean checkRun) {
         boolean strict = new DoctorChecks(cluster.client(), clock).pinsRelease();
         List<Finding> all = new ArrayList<>(ofEach(this::ofStack));
+        all.addAll(ofEach(file -> new WriteBackChecks(file, user).findings()));
         all.addAll(forge(strict));
         requiredChecks().ifPresent(all::add);
         if (cluster.repository().getSpec().stateCopies == null) {
-            all.add(Finding.warning(
-                    "after the cutover, the newest state exists only in this cluster, and would be lost with it",
-                    "set spec.stateCopies of the ChangeRepository (docs/operate/disaster-recovery.md)"));
+            all.addAll(ofEach(CutoverChecks::onlyInCluster));
         }
         // The check run takes a pod, so it waits until the rest is in order.
         if (checkRun && new DoctorReport(all, strict).passes()) {
@@ -52,6 +51,17 @@ record CutoverChecks(
                     .toList()));
         }
         return new DoctorReport(all, strict);
+    }
+
+    private static List<Finding> onlyInCluster(StackFile file) {
+        return file.next().getSpec().backend != null
+                ? List.of()
+                : List.of(Finding.warning(
+                        "after the cutover, the newest state exists only in this cluster, and would be lost with it",
+                        (file.applied().getSpec().observe.backend.equals("s3")
+                                        ? "add --write-back to keep your bucket current, or "
+                                        : "")
+                                + "set spec.stateCopies of the ChangeRepository (docs/operate/disaster-recovery.md)"));
     }
 
     /** Lists a finding once, and names its stacks unless all have it. */
@@ -68,10 +78,10 @@ record CutoverChecks(
 
     private List<Finding> ofStack(StackFile file) {
         List<Finding> all = new ArrayList<>(earlierStacks(file.applied().getSpec()));
-        if (file.existingState().isPresent()) {
+        if (file.next().getSpec().existingState != null) {
             all.add(importer(file));
         }
-        all.addAll(new ApplyIdentity(file, engine).findings());
+        all.addAll(new ApplyIdentity(file, user.engine()).findings());
         return all;
     }
 
@@ -95,7 +105,7 @@ record CutoverChecks(
             boolean observes = other.getSpec().observes();
             if (observes
                     && StackUpstreams.names(spec).contains(name)
-                    && StackFile.hasSecretArguments(other.getSpec())) {
+                    && NextVersion.hasSecretArguments(other.getSpec())) {
                 all.add(Finding.ill(
                         "the upstream " + name + " still observes, and its backend cannot be read without its secrets",
                         "cut that one over first: holdpoint cutover " + name));
@@ -112,18 +122,18 @@ record CutoverChecks(
     }
 
     private Finding importer(StackFile file) {
-        String user = cluster.states().user();
+        String login = cluster.states().user();
         boolean listed = file.applied().getSpec().requesters.stream()
                 .anyMatch(it ->
-                        it.equals(user) || (it.endsWith(":*") && user.startsWith(it.substring(0, it.length() - 1))));
+                        it.equals(login) || (it.endsWith(":*") && login.startsWith(it.substring(0, it.length() - 1))));
         var roster = file.editor().roster();
-        boolean person = roster.barred(new Origin(user, Set.of())).ok().isPresent()
+        boolean person = roster.barred(new Origin(login, Set.of())).ok().isPresent()
                 && roster.content().agents().stream()
-                        .noneMatch(agent -> agent.account().equals(user));
+                        .noneMatch(agent -> agent.account().equals(login));
         return listed && person
-                ? Finding.well(Sentences.visible(user) + " may request the import")
+                ? Finding.well(Sentences.visible(login) + " may request the import")
                 : Finding.ill(
-                        Sentences.visible(user) + " may not request the import",
+                        Sentences.visible(login) + " may not request the import",
                         "add this Kubernetes user to "
                                 + (listed
                                         ? "your accounts on the roster (docs/policy/change-settings.md)"

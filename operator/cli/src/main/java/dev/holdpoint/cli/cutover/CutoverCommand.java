@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.cutover;
 
+import dev.holdpoint.api.BackendSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterObjects;
@@ -8,6 +9,7 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
+import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.CloneOptions;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.route.InstallerRoute;
@@ -17,6 +19,7 @@ import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SigningKeyOption;
 import dev.holdpoint.cli.settings.UserKey;
+import dev.holdpoint.cli.stateimport.BackendObject;
 import dev.holdpoint.cli.stateimport.StateFile;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.Stalled;
@@ -24,11 +27,14 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.state.StateBackend;
 import dev.holdpoint.settings.RecordedStack;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,7 +45,7 @@ import picocli.CommandLine.Parameters;
         name = "cutover",
         description = {
             "Leads stacks from observing to enforcing: checks their roles and the branch protection, signs their next versions,"
-                    + " imports the backends' states, and says how to make those backends read-only."
+                    + " imports the backends' states, and keeps S3 backends current and locked, or says how to make them read-only."
                     + " Each person signs once and approves once, whatever the number of stacks."
                     + " Run it in your clone, with the credentials for the backend, and again after each step that it names.",
             "Exit 0 when the cutover is complete; 2 for bad input; 3 when people must act; 4 when the import is refused or the"
@@ -55,7 +61,16 @@ public final class CutoverCommand extends CliCommand {
     @Option(names = "--all", description = "every stack of the clone's repository that observes or has observed")
     private boolean all;
 
-    @Option(names = "--yes", description = "do not ask whether the pipeline is turned off")
+    @Option(
+            names = "--undo",
+            description =
+                    "hand the stacks back: they observe again, and their buckets are current and unlocked; needs spec.backend")
+    private boolean undo;
+
+    @Mixin
+    private WriteBackOptions writeBack = new WriteBackOptions();
+
+    @Option(names = "--yes", description = "ask nothing, not even whether the pipeline is turned off")
     private boolean yes;
 
     @Option(names = "--allow-empty", description = "go on although the backend has no resources")
@@ -118,6 +133,9 @@ public final class CutoverCommand extends CliCommand {
         if (all != names.isEmpty()) {
             throw UserError.badInput("name the stacks, or pass --all instead");
         }
+        if (undo && all) {
+            throw UserError.badInput("--undo takes the names of the stacks, and not --all");
+        }
         if (state != null && names.size() != 1) {
             throw UserError.badInput("--state has the state of one stack; name only that stack");
         }
@@ -137,11 +155,11 @@ public final class CutoverCommand extends CliCommand {
                 return Exit.DONE;
             }
             LocalEngine engine = new LocalEngine(stacks.getFirst().stack().getSpec().engine.name, user.environment());
-            return new Cutover(
-                            new ThisMachine(stacks.getFirst(), engine),
-                            new ModeSwitch.Waivers(allowEmpty, skipCheckRun),
-                            terminal)
-                    .run(stacks, ledger);
+            Workplace machine = new ThisMachine(stacks.getFirst(), engine);
+            if (undo) {
+                return new CutoverUndo(stacks, machine, terminal).run();
+            }
+            return new Cutover(machine, new ModeSwitch.Waivers(allowEmpty, skipCheckRun), terminal).run(stacks, ledger);
         }
     }
 
@@ -185,6 +203,21 @@ public final class CutoverCommand extends CliCommand {
         }
 
         @Override
+        public BackendObject objects() {
+            return new BackendObject(user.environment());
+        }
+
+        @Override
+        public Optional<BackendSpec> backendSpec(StateBackend observed) {
+            return writeBack.spec(observed, checkout(), terminal);
+        }
+
+        @Override
+        public boolean wantsWriteBack() {
+            return writeBack.isWanted(terminal, !yes);
+        }
+
+        @Override
         public SettingsRoute route() {
             // An installation that only observes has merged nothing, and so has no settings in its repository yet.
             return Optional.of(clone)
@@ -198,12 +231,21 @@ public final class CutoverCommand extends CliCommand {
 
         @Override
         public Optional<InstallFolder> folder() {
+            return Stream.ofNullable(folder)
+                    .flatMap(it -> Stream.iterate(it.toAbsolutePath().normalize(), Objects::nonNull, Path::getParent))
+                    .map(InstallFolder::new)
+                    .filter(it -> Files.exists(it.values()))
+                    .findFirst()
+                    .or(this::installedFrom);
+        }
+
+        private Optional<InstallFolder> installedFrom() {
             return InstallFolder.find(ClusterStack.rosterPin(stack.client()), user.environment());
         }
 
         @Override
         public Path checkout() {
-            return clone.folder();
+            return Path.of(new Clone(clone.folder()).git().value("rev-parse", "--show-toplevel"));
         }
 
         @Override
@@ -223,7 +265,9 @@ public final class CutoverCommand extends CliCommand {
 
         @Override
         public String again() {
-            String givenFlags = (allowEmpty ? " --allow-empty" : "")
+            String givenFlags = (undo ? " --undo" : "")
+                    + writeBack.flags()
+                    + (allowEmpty ? " --allow-empty" : "")
                     + (skipCheckRun ? " --skip-check-run" : "")
                     + (folder == null ? "" : " --dir " + ShellWord.of(folder))
                     + key.file().map(it -> " --key " + ShellWord.of(it)).orElse("")

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.cutover;
 
+import dev.holdpoint.api.BackendSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Checks observing stacks, and then signs and applies their versions that enforce. No stack is signed unless all pass. */
@@ -25,19 +27,19 @@ record ModeSwitch(List<MovingStack> stacks, Workplace user, Waivers waivers, Use
     int enforce() {
         SettingsRoute route = user.route();
         NextStep next = new NextStep(terminal);
-        String title = "Enforce the stack " + stacks.getFirst().name()
-                + (stacks.size() == 1 ? "" : " and " + (stacks.size() - 1) + " more");
+        String title = StackFile.title(
+                "Enforce", stacks.stream().map(MovingStack::name).toList());
         if (route.isUnderWay(title)) {
             return next.say(Exit.HUMANS, "when it is in force, run", user.again());
         }
         Map<String, StateFile> states = pull();
         List<StackFile> files = stacks.stream()
-                .map(it -> file(route, it, states.containsKey(it.name())))
+                .map(it -> file(route, it, Optional.ofNullable(states.get(it.name()))))
                 .toList();
         DoctorReport report = new CutoverChecks(
                         stacks.getFirst().cluster(),
                         files,
-                        user.engine(),
+                        user,
                         terminal.user().clock().withZone(ZoneOffset.UTC),
                         terminal::say)
                 .report(!waivers.checkRun());
@@ -84,7 +86,6 @@ record ModeSwitch(List<MovingStack> stacks, Workplace user, Waivers waivers, Use
             throw UserError.badInput(String.join(", and ", empty) + ", so the next plan would create everything."
                     + " Check the stack's `observe` and `workspace`. If nothing was ever applied, add --allow-empty.");
         }
-        stacks.forEach(it -> requireImportable(it, Optional.ofNullable(states.get(it.name()))));
         Map<String, String> overlaps = StateOverlaps.among(states);
         if (!overlaps.isEmpty()) {
             throw UserError.refused(overlaps.entrySet().stream()
@@ -94,20 +95,32 @@ record ModeSwitch(List<MovingStack> stacks, Workplace user, Waivers waivers, Use
         return states;
     }
 
-    private StackFile file(SettingsRoute route, MovingStack moving, boolean hasState) {
+    private StackFile file(SettingsRoute route, MovingStack moving, Optional<StateFile> state) {
         InfrastructureStack stack = moving.cluster().stack();
-        DocumentEditor editor = route.editor(route.current().counterpart(stack).orElse(stack));
-        StackFile file = new StackFile(
-                editor,
+        Function<Optional<BackendSpec>, StackFile> with = writeBack -> StackFile.of(
+                route,
                 stack,
-                Optional.of(moving.backend().address()).filter(any -> hasState),
-                route.howToEdit(editor),
-                user::folder);
+                NextVersion.enforcing(stack, state.map(any -> moving.backend().address()), writeBack),
+                user);
+        StackFile file = with.apply(Optional.ofNullable(stack.getSpec().backend));
+        // A version that somebody has signed already keeps the choice that they made.
+        if (stack.getSpec().backend == null
+                && moving.backend().type().equals("s3")
+                && !file.isWritten()
+                && (file.isEdited() || user.wantsWriteBack())) {
+            file = user.backendSpec(moving.backend())
+                    .map(it -> with.apply(Optional.of(it)))
+                    .orElse(file);
+        }
+        if (file.next().getSpec().backend == null) {
+            requireImportable(moving, state);
+        }
         file.requireNoOtherEdits();
         return file;
     }
 
-    /** A stack imports only once, so one that went back to observing can return only if the backend has the state that it stores. */
+    /** A stack imports only once, so one that went back to observing can return only if the backend has the state that it stores.
+     * With write-back, the attestor holds the stack until the backend's state is taken in. */
     private static void requireImportable(MovingStack stack, Optional<StateFile> state) {
         stack.cluster()
                 .stored()
@@ -117,7 +130,7 @@ record ModeSwitch(List<MovingStack> stacks, Workplace user, Waivers waivers, Use
                     throw UserError.refused("Holdpoint still stores " + stored + " from when " + stack.name()
                             + " enforced, and the backend now has "
                             + state.map(it -> StateMark.of(it).toString()).orElse("no resources")
-                            + ". A stack imports only once: remove this one, add it under another name, and cut that one over"
+                            + ". A stack imports only once. For an S3 backend, add --write-back, and then take that state in. Otherwise remove this stack, add it under another name, and cut that one over"
                             + " (docs/install/cutover.md#a-second-cutover).");
                 });
     }

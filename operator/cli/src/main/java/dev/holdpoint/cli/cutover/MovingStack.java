@@ -11,6 +11,10 @@ record MovingStack(ClusterStack cluster, StateBackend backend, StackHistory hist
         return cluster.name();
     }
 
+    boolean writesBack() {
+        return cluster.stack().getSpec().backend != null;
+    }
+
     String address() {
         return Sentences.visible(backend.address());
     }

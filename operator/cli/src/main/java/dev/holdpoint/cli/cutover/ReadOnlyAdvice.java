@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.folder.AwsModule;
 import dev.holdpoint.ports.state.StateBackend;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,13 +57,12 @@ final class ReadOnlyAdvice {
 
     private static String arn(StateBackend backend) {
         String region = argument(backend, "region").orElse("");
-        String partition = region.startsWith("cn-") ? "aws-cn" : region.startsWith("us-gov-") ? "aws-us-gov" : "aws";
         String key = workspace(backend)
                         .map(name -> argument(backend, "workspace_key_prefix").orElse("env:") + "/" + name + "/")
                         .orElse("")
                         .replaceFirst("^/", "")
                 + required(backend, "key");
-        return "arn:" + partition + ":s3:::" + required(backend, "bucket") + "/" + key;
+        return "arn:" + AwsModule.partition(region) + ":s3:::" + required(backend, "bucket") + "/" + key;
     }
 
     private static List<String> gcs(StateBackend backend) {

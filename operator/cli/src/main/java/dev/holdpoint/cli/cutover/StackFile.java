@@ -1,15 +1,12 @@
 package dev.holdpoint.cli.cutover;
 
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.folder.InstallFolder;
+import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.ports.state.StateBackend;
-import dev.holdpoint.settings.edit.SettingsYaml;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,18 +17,23 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The file of an observing stack, and its next version, which enforces.
+ * The file of a stack, and its next version.
  *
- * @param applied the observing version in the cluster
+ * @param applied the version in the cluster
  * @param known finds the installation's folder if the file is not in it
- * @param existingState the backend's address; empty if the backend has nothing to import
  */
 record StackFile(
         DocumentEditor editor,
         InfrastructureStack applied,
-        Optional<String> existingState,
+        InfrastructureStack next,
         String howToEdit,
         Supplier<Optional<InstallFolder>> known) {
+    static StackFile of(SettingsRoute route, InfrastructureStack applied, InfrastructureStack next, Workplace user) {
+        DocumentEditor editor =
+                route.editor(route.current().counterpart(applied).orElse(applied));
+        return new StackFile(editor, applied, next, route.howToEdit(editor), user::folder);
+    }
+
     /** The folder that {@code init} wrote; empty for settings that are kept in another way. */
     Optional<InstallFolder> folder() {
         return Stream.iterate(editor.file().toAbsolutePath().normalize().getParent(), Objects::nonNull, Path::getParent)
@@ -49,11 +51,17 @@ record StackFile(
 
     /** A signature covers the whole stack, so the file may have no other edits than those of a cutover. */
     void requireNoOtherEdits() {
-        if (!SettingsSet.same(editor.object(), applied) && !isWritten()) {
+        if (isEdited() && !isWritten()) {
             throw UserError.badInput(editor.file() + " differs from version " + applied.getSpec().version
                     + " of the stack in the cluster."
                     + " Update the folder from Git, or apply or revert its edits first.");
         }
+    }
+
+    /** The title of the pull request that edits these stacks. */
+    static String title(String verb, List<String> stacks) {
+        return verb + " the stack " + stacks.getFirst()
+                + (stacks.size() == 1 ? "" : " and " + (stacks.size() - 1) + " more");
     }
 
     String name() {
@@ -63,7 +71,7 @@ record StackFile(
     /** Writes the next versions, and signs them at once. Keeps a version that a file has already, with its signatures. */
     static void sign(List<StackFile> files, Supplier<UserKey> key) {
         files.forEach(StackFile::requireNoOtherEdits);
-        files.stream().filter(it -> !it.isWritten()).forEach(it -> it.editor.draft(it.enforcing()));
+        files.stream().filter(it -> !it.isWritten()).forEach(it -> it.editor.draft(it.next));
         List<DocumentEditor> open = files.stream()
                 .map(StackFile::editor)
                 .filter(it -> !it.missing().isEmpty())
@@ -78,31 +86,11 @@ record StackFile(
         }
     }
 
-    private boolean isWritten() {
-        return SettingsSet.same(editor.object(), enforcing());
+    boolean isEdited() {
+        return !SettingsSet.same(editor.object(), applied);
     }
 
-    static boolean hasSecretArguments(StackSpec spec) {
-        return spec.secrets != null
-                && spec.secrets.planEnv != null
-                && spec.secrets.planEnv.stream().anyMatch(it -> it.name.startsWith(StateBackend.SECRET_PREFIX));
-    }
-
-    /** Plans no longer get the backend's credentials. */
-    InfrastructureStack enforcing() {
-        StackSpec spec = Mappers.JSON.convertValue(SettingsYaml.tree(applied.getSpec()), StackSpec.class);
-        spec.version++;
-        spec.observe = null;
-        spec.existingState = existingState.orElse(null);
-        StackSecrets secrets = spec.secrets;
-        if (hasSecretArguments(spec)) {
-            secrets.planEnv.removeIf(it -> it.name.startsWith(StateBackend.SECRET_PREFIX));
-            secrets.planEnv = secrets.planEnv.isEmpty() ? null : secrets.planEnv;
-            spec.secrets = SettingsYaml.tree(secrets).isEmpty() ? null : secrets;
-        }
-        InfrastructureStack next = new InfrastructureStack();
-        next.getMetadata().setName(applied.getMetadata().getName());
-        next.setSpec(spec);
-        return next;
+    boolean isWritten() {
+        return SettingsSet.same(editor.object(), next);
     }
 }

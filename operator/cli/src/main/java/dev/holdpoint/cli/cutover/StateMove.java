@@ -10,31 +10,50 @@ import dev.holdpoint.cli.stateimport.ImportBatch;
 import dev.holdpoint.cli.stateimport.StateImport;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.change.ChangeIds;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Imports the states of stacks that now enforce, and then compares each with its old backend. */
 record StateMove(List<MovingStack> stacks, Workplace user, UserTerminal terminal) {
     /** Returns the exit code. It pulls anew, because the pipeline may have finished a run while the user was asked. */
     int run() {
+        List<MovingStack> unimported =
+                stacks.stream().filter(it -> it.cluster().stored().isEmpty()).toList();
+        WriteBackStart.among(unimported, user, terminal).requireAttestorAccess();
+        // The attestor compares a backend that it writes to, and the bucket policy may deny the user that read.
+        List<MovingStack> frozen =
+                stacks.stream().filter(it -> !it.writesBack()).toList();
         Map<String, BackendState> pulled = new HashMap<>();
         Map<String, InfrastructureChange> imports = new TreeMap<>();
         for (MovingStack stack : stacks) {
-            pulled.put(stack.name(), user.pull(stack.backend()));
-            openImport(stack, pulled.get(stack.name())).ifPresent(it -> imports.put(stack.name(), it));
+            if (frozen.contains(stack) || unimported.contains(stack)) {
+                pulled.put(stack.name(), user.pull(stack.backend()));
+                openImport(stack, pulled.get(stack.name())).ifPresent(it -> imports.put(stack.name(), it));
+            }
         }
         if (!imports.isEmpty()) {
             return awaitApproval(imports);
         }
-        List<MovingStack> diverged = stacks.stream()
+        List<MovingStack> diverged = frozen.stream()
                 .filter(it -> imported(it)
                         .filter(pulled.get(it.name())::wasWrittenSince)
                         .isPresent())
                 .toList();
-        return diverged.isEmpty() ? finished(pulled) : diverged(diverged, pulled);
+        if (!diverged.isEmpty()) {
+            return diverged(diverged, pulled);
+        }
+        WriteBackStart writeBack = WriteBackStart.among(stacks, user, terminal);
+        int exit = writeBack.finish();
+        if (exit == Exit.DONE) {
+            writeBack.report();
+            finished(frozen, pulled);
+        }
+        return exit;
     }
 
     /** Empty once the state is stored, and if there is none to import. */
@@ -51,49 +70,64 @@ record StateMove(List<MovingStack> stacks, Workplace user, UserTerminal terminal
                             + " had resources when the cutover began, and has none now. Restore its state."
                             + " If the resources were destroyed, remove existingState from the stack with `holdpoint settings edit`.");
         }
-        return pulled.importable().flatMap(imports::advance);
+        return pulled.importable()
+                .map(it -> user.objects().inPlaceOf(it, cluster.stack().getSpec()))
+                .flatMap(imports::advance);
     }
 
     private int awaitApproval(Map<String, InfrastructureChange> imports) {
-        ClusterStack cluster = stacks.getFirst().cluster();
-        NextStep next = new NextStep(terminal);
+        ImportBatch.Outcome outcome =
+                stacks.size() == 1 ? reviewOne(imports.get(stacks.getFirst().name())) : reviewAll(imports);
+        if (stacks.stream().allMatch(it -> it.cluster().stored().isPresent())) {
+            return run();
+        }
         List<MovingStack> waiting =
                 stacks.stream().filter(it -> imports.containsKey(it.name())).toList();
-        String advice =
-                "Before anyone approves, make the old backend read-only, because a later write is not imported.";
-        if (stacks.size() > 1) {
-            ImportBatch.Outcome outcome = new ImportBatch(
-                            cluster.client(),
-                            terminal,
-                            new ImportBatch.Request(
-                                    Namespaces.AGENTS, "", user.checkout(), user.clusterFlags(), cluster.limit()))
-                    .review(imports);
-            readOnly(waiting, advice);
+        readOnly(
+                waiting.stream().filter(it -> !it.writesBack()).toList(),
+                "Before anyone approves, make the old backend read-only, because a later write is not imported.");
+        NextStep next = new NextStep(terminal);
+        if (!outcome.left().isEmpty()) {
             return next.say(
                     outcome.exit() == Exit.DONE ? Exit.HUMANS : outcome.exit(),
-                    outcome.left().isEmpty()
-                            ? "when the imports are approved, run"
+                    stacks.size() == 1
+                            ? "when the import can be planned, run"
                             : "these imports cannot be approved yet: " + String.join(", ", outcome.left())
                                     + ". Do what their lines above say, then run",
                     user.again());
         }
-        InfrastructureChange opened = imports.get(cluster.name());
+        List<String> commands = new ArrayList<>();
+        if (stacks.size() == 1) {
+            commands.add("holdpoint wait "
+                    + ChangeIds.of(imports.get(stacks.getFirst().name())) + user.clusterFlags());
+        }
+        // Until now, the plan of an import may have had to read an upstream from its backend.
+        commands.addAll(WriteBackStart.among(stacks, user, terminal).denyToRuns());
+        commands.add(user.again());
+        return next.say(
+                Exit.HUMANS,
+                imports.size() == 1 ? "when the import is approved, run" : "when the imports are approved, run",
+                commands.toArray(String[]::new));
+    }
+
+    private ImportBatch.Outcome reviewOne(InfrastructureChange opened) {
+        ClusterStack cluster = stacks.getFirst().cluster();
         StateImport.follow(
                 cluster.states(), opened, cluster.repository().getSpec().forge != null, cluster.limit(), terminal);
-        if (cluster.stored().isPresent()) {
-            return run();
-        }
-        readOnly(waiting, advice);
-        return ChangeState.phase(cluster.states()
-                                .change(Namespaces.AGENTS, opened.getMetadata().getName())
-                                .orElse(opened))
-                        == Phase.AwaitingApproval
-                ? next.say(
-                        Exit.HUMANS,
-                        "when the import is approved, run",
-                        "holdpoint wait " + ChangeIds.of(opened) + user.clusterFlags(),
-                        user.again())
-                : next.say(Exit.HUMANS, "when the import can be planned, run", user.again());
+        Phase phase = ChangeState.phase(cluster.states()
+                .change(Namespaces.AGENTS, opened.getMetadata().getName())
+                .orElse(opened));
+        return new ImportBatch.Outcome(Exit.DONE, phase == Phase.AwaitingApproval ? Set.of() : Set.of(cluster.name()));
+    }
+
+    private ImportBatch.Outcome reviewAll(Map<String, InfrastructureChange> imports) {
+        ClusterStack cluster = stacks.getFirst().cluster();
+        return new ImportBatch(
+                        cluster.client(),
+                        terminal,
+                        new ImportBatch.Request(
+                                Namespaces.AGENTS, "", user.checkout(), user.clusterFlags(), cluster.limit()))
+                .review(imports);
     }
 
     /** The ledger's entry follows the stored state by a moment. */
@@ -101,18 +135,17 @@ record StateMove(List<MovingStack> stacks, Workplace user, UserTerminal terminal
         return stack.history().handedOver().or(() -> stack.cluster().stored().map(StateMark::of));
     }
 
-    private int finished(Map<String, BackendState> pulled) {
-        for (MovingStack stack : stacks) {
+    private void finished(List<MovingStack> frozen, Map<String, BackendState> pulled) {
+        for (MovingStack stack : frozen) {
             terminal.say("The cutover of " + stack.name() + " is complete: Holdpoint applies its changes.");
             terminal.say(pulled.get(stack.name())
                     .importable()
                     .map(it -> "The old backend was not written since the import; it has " + StateMark.of(it) + ".")
                     .orElse("The old backend has no resources."));
         }
-        readOnly(stacks, "Unless you have done so, make the old backend read-only.");
+        readOnly(frozen, "Unless you have done so, make the old backend read-only.");
         terminal.say(
                 "Next: open a pull request, and let Holdpoint merge it. `holdpoint doctor` lists what is left to do before production.");
-        return Exit.DONE;
     }
 
     private int diverged(List<MovingStack> diverged, Map<String, BackendState> pulled) {
@@ -135,6 +168,9 @@ record StateMove(List<MovingStack> stacks, Workplace user, UserTerminal terminal
     }
 
     private void readOnly(List<MovingStack> some, String heading) {
+        if (some.isEmpty()) {
+            return;
+        }
         terminal.say("");
         terminal.say(heading);
         ReadOnlyAdvice.of(some.stream().map(MovingStack::backend).toList()).forEach(line -> terminal.say("  " + line));

@@ -1,9 +1,11 @@
 package dev.holdpoint.cli.cutover;
 
+import dev.holdpoint.api.BackendSpec;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
+import dev.holdpoint.cli.stateimport.BackendObject;
 import dev.holdpoint.ports.state.StateBackend;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -11,6 +13,15 @@ import java.util.Optional;
 /** The machine of the user who runs a cutover, and their answers. */
 interface Workplace {
     BackendState pull(StateBackend backend);
+
+    /** Reads S3 with the user's AWS credentials. */
+    BackendObject objects();
+
+    /** The {@code spec.backend} for a state in S3; empty if the user has turned write-back off. */
+    Optional<BackendSpec> backendSpec(StateBackend observed);
+
+    /** Whether the user wants states written back. Asks at most once. */
+    boolean wantsWriteBack();
 
     SettingsRoute route();
 

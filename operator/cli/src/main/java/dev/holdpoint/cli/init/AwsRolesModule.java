@@ -6,14 +6,13 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.folder.AwsApplyRoles;
 import dev.holdpoint.cli.folder.AwsModule;
 import dev.holdpoint.cli.folder.InstallFolder;
+import dev.holdpoint.cli.folder.WriteBackFiles;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.cli.init.CloudAnswers.Pair;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.ports.state.StateBackend;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Writes one root module per AWS account that creates the stacks' roles. Each stack has a file, so a later run only adds files. */
@@ -62,15 +64,15 @@ final class AwsRolesModule {
                                 + Sha256.of(stack.getBytes(StandardCharsets.UTF_8))
                                         .hex()
                                         .substring(0, 8));
-        String text = template("stack.tf").replace("@STACK@", stack).replace("@ROLE@", name)
+        String text = AwsModule.template("stack.tf").replace("@STACK@", stack).replace("@ROLE@", name)
                 + stateBucket(spec)
-                        .map(bucket ->
-                                template("state.tf").replace("@STACK@", stack).replace("@BUCKET@", bucket))
+                        .map(bucket -> AwsModule.template("state.tf")
+                                .replace("@STACK@", stack)
+                                .replace("@BUCKET@", bucket))
                         .orElse("");
         addIfAbsent(module.resolve("stack-" + stack + ".tf"), observe ? AwsApplyRoles.without(text) : text);
         addStep(module, Optional.of(account), spec.engine.name);
-        String partition = region.startsWith("cn-") ? "aws-cn" : region.startsWith("us-gov-") ? "aws-us-gov" : "aws";
-        String arn = "arn:" + partition + ":iam::" + account + ":role/" + name;
+        String arn = "arn:" + AwsModule.partition(region) + ":iam::" + account + ":role/" + name;
         Pair roles = new Pair(arn + "-plan", arn + "-apply");
         arns.addAll(List.of(roles.plan(), roles.apply()));
         return roles;
@@ -82,7 +84,7 @@ final class AwsRolesModule {
             files.computeIfPresent(
                     module.resolve("stack-" + limits.draft().stack().name() + ".tf"), (file, text) -> {
                         limits.warning().ifPresent(notes::add);
-                        return text + limits.fill(template("limits.tf"));
+                        return text + limits.fill(AwsModule.template("limits.tf"));
                     });
         }
     }
@@ -105,9 +107,7 @@ final class AwsRolesModule {
             throw UserError.badInputLine(
                     "--emergency-role takes the email address that gets the alarm, such as on-call@example.com");
         }
-        Map<Path, Optional<String>> all = new LinkedHashMap<>();
-        AwsModule.all(folder).forEach(it -> all.put(it.root(), it.account()));
-        modules.forEach((account, module) -> all.put(module, Optional.of(account)));
+        Map<Path, Optional<String>> all = allModules();
         if (all.isEmpty()) {
             throw UserError.badInputLine("--emergency-role adds to the roles that --aws-account writes, and "
                     + folder.root() + " has none. To create such a role yourself, see docs/operate/emergencies.md");
@@ -117,13 +117,42 @@ final class AwsRolesModule {
             if (Files.exists(file)) {
                 notes.add(file + " exists and stays as it is. Edit the alarm's address there.");
             } else {
-                files.put(file, template("emergency.tf").replace("@EMAIL@", email));
+                files.put(file, AwsModule.template("emergency.tf").replace("@EMAIL@", email));
                 addStep(module, account, EngineName.Terraform);
                 notes.add(
                         "The emergency role is an administrator that applies without approval. Its denials stop accidents only,"
                                 + " and have not been tried against real IAM. Confirm the subscription that " + email
                                 + " gets, and rehearse docs/operate/emergencies.md.");
             }
+        });
+    }
+
+    /** The account of each module, old or new. */
+    private SortedMap<Path, Optional<String>> allModules() {
+        SortedMap<Path, Optional<String>> all = new TreeMap<>();
+        AwsModule.all(folder).forEach(it -> all.put(it.root(), it.account()));
+        modules.forEach((account, module) -> all.put(module, Optional.of(account)));
+        return all;
+    }
+
+    /** Lets the attestor write these states, and denies them to all roles. New roles are also denied the earlier states. */
+    void addWriteBack(Map<String, S3Backend> states) {
+        SortedMap<Path, Optional<String>> all = allModules();
+        all.forEach((root, account) -> {
+            AwsModule module = new AwsModule(root);
+            if (states.isEmpty() && !(modules.containsValue(root) && WriteBackFiles.hasDenials(module))) {
+                return;
+            }
+            Set<String> roles = new TreeSet<>(module.stacks());
+            files.keySet().stream()
+                    .filter(file -> root.equals(file.getParent()))
+                    .flatMap(file -> AwsModule.stackOf(file.getFileName().toString()))
+                    .forEach(roles::add);
+            WriteBackFiles.denials(module, roles, states).forEach(this::addIfAbsent);
+            if (!states.isEmpty() && root.equals(all.firstKey())) {
+                WriteBackFiles.forAttestor(module, states).forEach(this::addIfAbsent);
+            }
+            addStep(root, account, EngineName.Terraform);
         });
     }
 
@@ -141,7 +170,7 @@ final class AwsRolesModule {
             }
             files.put(
                     module.resolve("main.tf"),
-                    template("main.tf")
+                    AwsModule.template("main.tf")
                             .replace("@ACCOUNT@", account)
                             .replace("@REGION@", region)
                             .replace(
@@ -191,14 +220,6 @@ final class AwsRolesModule {
                 .filter(name -> Programs.of(context.environment()).find(name).isPresent())
                 .findFirst()
                 .orElse(names.getFirst());
-    }
-
-    static String template(String name) {
-        try (InputStream text = AwsRolesModule.class.getResourceAsStream("/aws-roles/" + name + ".template")) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     boolean creates(String arn) {

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.init;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.RepositorySpec;
+import dev.holdpoint.api.Stage;
 import dev.holdpoint.api.StateCopiesSpec;
 import dev.holdpoint.cli.EgressRule;
 import dev.holdpoint.cli.UserError;
@@ -87,7 +88,6 @@ final class FirstRun {
         repository = site.spec();
         repository.settingsPath = RepoPath.SETTINGS;
         EgressRule.toRepository(repository.url).ifPresent(rule -> StarterValues.allow(values, rule));
-        repository.stateCopies = copies.orElse(null);
         repository.baseBranch =
                 Objects.requireNonNullElse(options.branch, users.operator().defaultBranch());
         if (repository.baseBranch.isBlank()) {
@@ -119,8 +119,19 @@ final class FirstRun {
                         options.observe,
                         team.isSolo(),
                         downloads,
-                        new CloudIdentities(context, folder, List.of(), options.observe)),
+                        new CloudIdentities(context, folder, List.of(), options.observe),
+                        new WriteBackChoice(context, List.of())),
                 List.of());
+        repository.stateCopies =
+                copies.or(() -> options.copies.ask(context, onlyInCluster())).orElse(null);
+    }
+
+    /** The production stacks whose states are neither observed nor written back. */
+    private List<String> onlyInCluster() {
+        return stacks.stacks().stream()
+                .filter(it -> it.spec().stage == Stage.Production && !it.spec().observes() && it.spec().backend == null)
+                .map(it -> it.stack().name())
+                .toList();
     }
 
     Optional<UserKey> key() {
@@ -142,7 +153,10 @@ final class FirstRun {
                 repository.stateCopies == null
                         ? observes()
                                 ? "none; stacks that observe store no state"
-                                : "none, so the states are lost with the cluster; --copies names a bucket"
+                                : !stacks.stacks().isEmpty()
+                                                && stacks.stacks().stream().allMatch(it -> it.spec().backend != null)
+                                        ? "none, but your bucket has the current states"
+                                        : "none, so the states are lost with the cluster; --copies names a bucket, and --write-back uses your S3 backend"
                         : "states go to the bucket " + repository.stateCopies.bucket);
         context.row("Cluster", cluster.server().orElse("not asked"));
         context.row("Installer", String.join(", ", StarterValues.installers(values)));

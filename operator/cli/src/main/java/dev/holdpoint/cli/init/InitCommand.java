@@ -219,11 +219,13 @@ public final class InitCommand extends CliCommand {
                         .map(flag -> " " + flag[0] + " " + ShellWord.of(flag[1]))
                         .collect(Collectors.joining()));
 
+        steps.addAll(WriteBackChoice.steps(stacks.stacks(), folder));
         steps.addAll(afterInstall);
         context.say("");
         context.say("Next:");
         for (int i = 0; i < steps.size(); i++) {
             context.say("  " + (i + 1) + ". " + steps.get(i));
         }
+        WriteBackChoice.bucketPolicy(stacks.stacks(), folder).forEach(context::say);
     }
 }

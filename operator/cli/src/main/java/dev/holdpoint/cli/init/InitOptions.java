@@ -179,6 +179,13 @@ final class InitOptions {
                     "add an AWS role for applies outside Holdpoint, with MFA and an alarm to this address; also on a later run")
     String emergencyRole;
 
+    @Option(
+            names = "--write-back",
+            negatable = true,
+            description =
+                    "keep the new stacks' S3 backends current and locked; other backends are not supported yet (default: ask; with --yes, only if all earlier stacks do)")
+    Boolean writeBack;
+
     @Option(names = "--yes", description = "accept all defaults, and write without confirmation")
     boolean yes;
 

@@ -145,7 +145,8 @@ final class LaterRun {
                 observe,
                 roster.isSolo(),
                 DownloadSources.of(context, earlier),
-                new CloudIdentities(context, folder, earlier, observe));
+                new CloudIdentities(context, folder, earlier, observe),
+                new WriteBackChoice(context, earlier));
     }
 
     private static List<String> requesters(StackSpec spec) {

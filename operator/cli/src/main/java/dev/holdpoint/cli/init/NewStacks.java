@@ -20,6 +20,7 @@ import dev.holdpoint.cli.ci.CiFiles;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Holds;
+import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.ports.state.StateBackend;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.text.Sentences;
@@ -72,7 +73,8 @@ record NewStacks(
             boolean observe,
             boolean solo,
             DownloadSources downloads,
-            CloudIdentities cloud) {}
+            CloudIdentities cloud,
+            WriteBackChoice writeBack) {}
 
     /** @param login for the clone, as {@link BaseCheckout} takes it */
     static NewStacks find(
@@ -148,7 +150,7 @@ record NewStacks(
                 folder.stacks(),
                 status.notes(),
                 HEADING,
-                (spec, state) -> {
+                (spec, state, s3) -> {
                     spec.stage = Objects.requireNonNullElse(options.stage, spec.stage);
                     spec.policies = List.of(StarterPolicy.nameFor(spec.stage));
                     spec.accounts = null;
@@ -160,6 +162,9 @@ record NewStacks(
                     spec.existingState = state.filter(it -> taken.isEmpty() || it.startsWith("local "))
                             .orElse(null);
                     template.downloads().applyTo(spec);
+                    if (!taken.contains(identity(spec))) {
+                        template.writeBack().applyTo(spec, s3);
+                    }
                 },
                 (name, spec, use) -> isNew.test(name, spec) ? template.cloud().of(name, spec, use) : Optional.empty(),
                 (name, spec) -> !template.solo()
@@ -189,6 +194,7 @@ record NewStacks(
                 .filter(draft -> draft.stack().status() != AdoptReport.Readiness.UNSUPPORTED)
                 .toList();
         supported.forEach(draft -> cloud.roles().restrict(new PlanRoleLimits(draft, preview.drafts())));
+        cloud.roles().addWriteBack(WriteBackChoice.backends(supported));
         Catalog catalog = CatalogFiles.load();
         Map<String, GuardSpec> guards = new LinkedHashMap<>();
         supported.forEach(draft -> draft.guard()
@@ -267,6 +273,13 @@ record NewStacks(
             stacks.forEach(draft -> StateBackend.of(draft.spec())
                     .ifPresent(backend ->
                             context.say("  " + draft.stack().name() + ": " + Sentences.visible(backend.address()))));
+        }
+        Map<String, S3Backend> backends = WriteBackChoice.backends(stacks);
+        if (!backends.isEmpty()) {
+            context.say("");
+            context.say("Holdpoint keeps these states current in your bucket:");
+            backends.forEach((stack, backend) -> context.say("  " + stack + ": " + backend.address()
+                    + (backend.lockKinds().isEmpty() ? ", which has no lock; set use_lockfile" : ", locked")));
         }
         List<String> paired = stacks.stream()
                 .map(draft -> draft.stack().name())

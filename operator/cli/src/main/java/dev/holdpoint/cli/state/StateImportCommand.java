@@ -7,6 +7,7 @@ import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.stateimport.BackendObject;
 import dev.holdpoint.cli.stateimport.ImportBatch;
 import dev.holdpoint.cli.stateimport.ImportProgress;
 import dev.holdpoint.cli.stateimport.StateFile;
@@ -18,6 +19,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -97,11 +99,13 @@ public final class StateImportCommand extends CliCommand {
     }
 
     private int importOne() {
-        StateFile state = StateFile.read(file);
-        terminal.say("State: " + state.summary());
+        StateFile given = StateFile.read(file);
         try (KubernetesClient client = options.client()) {
             StateClient cluster = new StateClient(client);
-            requireEnforcing(client);
+            StateFile state = enforcing(client)
+                    .map(it -> new BackendObject(user.environment()).inPlaceOf(given, it.getSpec()))
+                    .orElse(given);
+            terminal.say("State: " + state.summary());
             InfrastructureChange change = new StateImport(stack, namespace, name, reason).open(cluster, state);
             return new ImportProgress(cluster, terminal).follow(change, Duration.ofSeconds(wait));
         }
@@ -118,8 +122,11 @@ public final class StateImportCommand extends CliCommand {
             CheckoutStates states = new CheckoutStates(checkout == null ? Path.of(".") : checkout, System.getenv());
             ImportBatch.Request request = new ImportBatch.Request(
                     namespace, reason, states.root(), options.flags(), Duration.ofSeconds(wait));
-            ImportBatch.Outcome outcome =
-                    new ImportBatch(client, terminal, request).run(stacks, it -> states.read(it.getSpec()));
+            ImportBatch.Outcome outcome = new ImportBatch(client, terminal, request)
+                    .run(
+                            stacks,
+                            it -> new BackendObject(user.environment())
+                                    .inPlaceOf(states.read(it.getSpec()), it.getSpec()));
             if (outcome.left().isEmpty()) {
                 return Exit.DONE;
             }
@@ -131,16 +138,16 @@ public final class StateImportCommand extends CliCommand {
     }
 
     /** The operator refuses such an import in any case, but only after the upload, which nobody can delete. */
-    private void requireEnforcing(KubernetesClient client) {
+    private Optional<InfrastructureStack> enforcing(KubernetesClient client) {
         ClusterOptions.stack(new StateClient(client), stack);
         // An importer needs no permission to read stacks.
         var named = client.resources(InfrastructureStack.class).withName(stack);
-        if (ClusterObjects.permitted("read the stack " + stack, named::get)
-                .filter(it -> it.getSpec().observes())
-                .isPresent()) {
+        Optional<InfrastructureStack> found = ClusterObjects.permitted("read the stack " + stack, named::get);
+        if (found.filter(it -> it.getSpec().observes()).isPresent()) {
             throw UserError.refused("the stack " + stack
                     + " only observes, so Holdpoint stores no state for it. To move the state, run `holdpoint cutover "
                     + stack + "`.");
         }
+        return found;
     }
 }

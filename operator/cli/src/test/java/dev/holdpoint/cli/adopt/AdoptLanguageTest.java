@@ -221,7 +221,7 @@ class AdoptLanguageTest {
                         folder.resolve("stacks"),
                         List.of(),
                         "",
-                        (spec, state) -> {},
+                        (spec, state, s3) -> {},
                         (stack, spec, use) -> Optional.empty(),
                         (stack, settings) -> false)
                 .drafts()

@@ -31,7 +31,7 @@ class ObservedBackendTest {
                         root.resolve("out"),
                         List.of(),
                         "A stack.",
-                        (spec, state) -> spec.existingState = state.orElse(null),
+                        (spec, state, s3) -> spec.existingState = state.orElse(null),
                         (stack, spec, use) -> Optional.empty(),
                         (stack, settings) -> false)
                 .drafts()

@@ -64,7 +64,7 @@ class UntrackedFilesTest {
                         root.resolve("out"),
                         List.of(),
                         "A stack.",
-                        (spec, state) -> spec.existingState = state.orElse(null),
+                        (spec, state, s3) -> spec.existingState = state.orElse(null),
                         (name, spec, use) -> Optional.empty(),
                         (stack, settings) -> false)
                 .drafts();

@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -65,6 +66,12 @@ final class ObservedShop implements AutoCloseable {
     String kubernetesUser = "ada";
     CheckResult checkRun = StackCheck.passed("cloud: plans sign in");
 
+    /** Runs after the command has written a stack, in place of the attestor's work on backends. */
+    Consumer<InfrastructureStack> attestor = stack -> {};
+
+    /** A person at a terminal, who gives this answer. */
+    Optional<UserSession.Keyboard> keyboard = Optional.empty();
+
     /** Runs when the command asks for a new audit of the forge. */
     Consumer<ChangeRepository> audit = repository -> {};
 
@@ -83,7 +90,7 @@ final class ObservedShop implements AutoCloseable {
         ada = new TestUser(temporary.resolve("ada's home")).withKey(world.shop.keyFile("ada"), "id_ed25519");
         folder = new InstallFolder(ada.home().resolve("holdpoint"));
         Files.createDirectories(folder.stacks());
-        Files.writeString(folder.values(), "");
+        Files.writeString(folder.values(), "rosterPin: " + world.shop.root().hex());
         Files.writeString(folder.roster(), SettingsInGit.yaml(world.shop.roster(1)));
         Files.writeString(
                 file(),
@@ -113,7 +120,7 @@ final class ObservedShop implements AutoCloseable {
         stack.observe.config = List.of(argument("bucket", "shop-state"), argument("key", "prod.tfstate"));
     }
 
-    private static BackendArgument argument(String name, String value) {
+    static BackendArgument argument(String name, String value) {
         BackendArgument argument = new BackendArgument();
         argument.name = name;
         argument.value = value;
@@ -165,7 +172,9 @@ final class ObservedShop implements AutoCloseable {
         stack.getMetadata().setName(name);
         stack.getSpec().path = name;
         stack.getSpec().accounts = null;
-        stack.getSpec().observe.config = List.of(argument("bucket", "shop-state"), argument("key", name + ".tfstate"));
+        stack.getSpec().observe.config.stream()
+                .filter(it -> it.name.equals("key"))
+                .forEach(it -> it.value = name + ".tfstate");
         edit.accept(stack.getSpec());
         world.git.append(world.shop.settings(stack, "ada", "ben"));
         world.neighbour(name);
@@ -244,9 +253,14 @@ final class ObservedShop implements AutoCloseable {
                         "PATH",
                         ada.home().resolve("bin") + ":/usr/bin:/bin",
                         "TF_DATA_DIR",
-                        "mine"),
+                        "mine",
+                        "AWS_ACCESS_KEY_ID",
+                        "ada",
+                        "AWS_SECRET_ACCESS_KEY",
+                        "adas-secret"),
                 session.clock(),
-                session.input());
+                session.input(),
+                keyboard);
         words.addAll(List.of("--timeout", "120"));
         // Only this command's writes start an audit or a reconcile.
         world.kube.writes();
@@ -277,6 +291,7 @@ final class ObservedShop implements AutoCloseable {
     void reconcile() {
         new SettingsInGit(world).deliver();
         stacks().forEach(this::answerCheck);
+        stacks().forEach(attestor);
     }
 
     private void answerCheck(InfrastructureStack stack) {

@@ -241,7 +241,7 @@ class HookCommandTest {
         assertThat(passing)
                 .containsExactlyInAnyOrder(
                         ("adopt,cdk export,agent setup,notifications test,doctor,propose,ready,resources,status,wait,list,cancel,output,show,why,console,"
-                                        + "roster add,roster remove,stack add,stack move,stack retire,settings pull,settings verify,settings release,state list,state show,state diff,state unlock,policies,check,review,scan,verify,report,"
+                                        + "roster add,roster remove,stack add,stack move,stack retire,stack inputs,settings pull,settings verify,settings release,state list,state show,state diff,state unlock,policies,check,review,scan,verify,report,"
                                         + "vote verify,mcp,hook,completion,version")
                                 .split(","));
     }

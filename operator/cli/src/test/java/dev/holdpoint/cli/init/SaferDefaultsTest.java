@@ -10,6 +10,7 @@ import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.adopt.CheckoutStatus;
 import dev.holdpoint.cli.adopt.LocalValues;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
+import dev.holdpoint.cli.folder.AwsModule;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ class SaferDefaultsTest {
                 root.resolve("out"),
                 List.of(),
                 "",
-                (spec, state) -> {},
+                (spec, state, s3) -> {},
                 (stack, spec, use) -> Optional.empty(),
                 (stack, spec) -> true);
     }
@@ -97,7 +98,7 @@ class SaferDefaultsTest {
         stack("prod", "app", true);
         stack("staging", "app", true);
         List<Adoption.DraftedStack> drafts = preview(observe).drafts();
-        String policy = new PlanRoleLimits(drafts.getFirst(), drafts).fill(AwsRolesModule.template("limits.tf"));
+        String policy = new PlanRoleLimits(drafts.getFirst(), drafts).fill(AwsModule.template("limits.tf"));
         assertThat(ConfigurationParser.parse("roles.tf", policy)).isPresent();
         assertThat(policy)
                 .contains("dynamodb:GetItem\"", "sqs:ReceiveMessage", ":states/staging.tfstate")

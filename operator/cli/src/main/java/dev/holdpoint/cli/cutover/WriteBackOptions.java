@@ -1,0 +1,83 @@
+package dev.holdpoint.cli.cutover;
+
+import dev.holdpoint.api.BackendSpec;
+import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
+import dev.holdpoint.cli.adopt.WriteBackArguments;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.backend.S3Backend;
+import dev.holdpoint.ports.state.StateBackend;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+
+/** The options of {@code cutover} about write-back, and the user's answer if they gave none. */
+final class WriteBackOptions {
+    @Option(
+            names = "--write-back",
+            negatable = true,
+            description =
+                    "keep S3 backends current and locked; other backends are not supported yet (default: ask; no with --yes or without a terminal)")
+    private Boolean wanted;
+
+    @Option(
+            names = "--backend-config",
+            paramLabel = "NAME=VALUE",
+            description = "for write-back, an argument that your pipeline passes to init, such as dynamodb_table=locks")
+    private Map<String, String> given = new TreeMap<>();
+
+    private Map<String, Map<String, String>> inRepository;
+
+    /** An observing stack has only the address, so the lock and the encryption come from the user's checkout. */
+    Optional<BackendSpec> spec(StateBackend observed, Path checkout, UserTerminal terminal) {
+        if (Boolean.FALSE.equals(wanted)) {
+            return Optional.empty();
+        }
+        if (inRepository == null) {
+            inRepository = WriteBackArguments.in(checkout);
+        }
+        Map<String, String> arguments = new TreeMap<>(inRepository.getOrDefault(observed.address(), Map.of()));
+        observed.config()
+                .forEach((name, value) ->
+                        arguments.compute(name, (any, old) -> S3Backend.isArgument(name) ? value : null));
+        given.forEach((name, value) -> {
+            if (name.matches("bucket|key|workspace_key_prefix")) {
+                throw UserError.badInputLine("--backend-config cannot set " + name
+                        + ", because the address is that of the stack's `observe`");
+            }
+            arguments.put(name, value);
+        });
+        try {
+            return Optional.of(WriteBackArguments.spec(arguments));
+        } catch (Stalled e) {
+            if (wanted != null) {
+                throw UserError.badInputLine(observed.address() + " cannot be written back: " + e.getMessage()
+                        + ". Use --backend-config NAME=VALUE, or --no-write-back.");
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** @param asks false for a script, which keeps the behaviour that it was written for */
+    boolean isWanted(UserTerminal terminal, boolean asks) {
+        if (wanted == null && asks) {
+            wanted = terminal.prompt(
+                            "Keep the state current and locked in your bucket? The attestor then needs access to it. [Y/n] ")
+                    .map(answer -> answer.strip().matches("(?i)|y|yes"))
+                    .orElse(null);
+        }
+        return Boolean.TRUE.equals(wanted);
+    }
+
+    /** The options and the answer, each after a space, for a printed command. */
+    String flags() {
+        return (wanted == null ? "" : wanted ? " --write-back" : " --no-write-back")
+                + given.entrySet().stream()
+                        .map(it -> " --backend-config " + ShellWord.of(it.getKey() + "=" + it.getValue()))
+                        .collect(Collectors.joining());
+    }
+}
