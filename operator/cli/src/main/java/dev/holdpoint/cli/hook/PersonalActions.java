@@ -31,6 +31,7 @@ final class PersonalActions {
             "settings edit",
             "settings approve",
             "settings move",
+            "state grant",
             "state import",
             "state restore",
             "state pull",
