@@ -2,7 +2,6 @@ package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.BackendArgument;
 import dev.holdpoint.api.BackendSpec;
-import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.backend.S3Backend;
@@ -29,7 +28,7 @@ public final class WriteBackArguments {
     /** The same for each state of a checkout, by its address. */
     public static Map<String, Map<String, String>> in(Path checkout) {
         Map<String, Map<String, String>> found = new HashMap<>();
-        try (TemporaryFolder unused = TemporaryFolder.create()) {
+        try {
             Adoption.preview(
                     RepositoryIndex.of(checkout, CheckoutStatus.of(checkout).ignored()),
                     new AdoptOptions(
@@ -43,7 +42,8 @@ public final class WriteBackArguments {
                             LocalValues.NONE,
                             false,
                             Map.of()),
-                    unused.path(),
+                    // A preview writes nothing, and only looks for the names of earlier stacks there.
+                    checkout,
                     List.of(),
                     "",
                     (spec, state, s3) -> state.ifPresent(address -> found.put(address, s3)),
