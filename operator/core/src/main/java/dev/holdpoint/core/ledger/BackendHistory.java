@@ -19,8 +19,11 @@ public final class BackendHistory {
 
     private final Map<String, OutsideState> named = new HashMap<>();
 
-    /** @param restart the import, take-in or resume after which Holdpoint claims the backend again */
-    private record Last(long entry, BackendRecorded fact, Optional<Long> restart) {
+    /**
+     * @param restart the import, take-in or resume after which Holdpoint claims the backend again
+     * @param kept whether Holdpoint has kept this address, and not released it since; a loss alone does not show that
+     */
+    private record Last(long entry, BackendRecorded fact, Optional<Long> restart, boolean kept) {
         BackendMode mode() {
             return restart.isPresent() ? BackendMode.CLAIMING : fact.mode();
         }
@@ -34,7 +37,12 @@ public final class BackendHistory {
     private void follow(Proven proven) {
         long number = proven.entry().number();
         if (proven.fact() instanceof BackendRecorded fact) {
-            last.put(fact.stack(), new Last(number, fact, Optional.empty()));
+            boolean kept = fact.mode() == BackendMode.KEPT
+                    || (fact.mode().isLost()
+                            && Optional.ofNullable(last.get(fact.stack()))
+                                    .filter(it -> it.kept && it.fact.address().equals(fact.address()))
+                                    .isPresent());
+            last.put(fact.stack(), new Last(number, fact, Optional.empty(), kept));
         } else if (proven.fact() instanceof Intervention it
                 && it.action() == InterventionRequest.Action.RESUME
                 && isLost(it.stack())) {
@@ -45,11 +53,19 @@ public final class BackendHistory {
             String stack = end.order().get().place().stack();
             named.put(stack, end.outside().get());
             restart(stack, number);
+        } else if (proven.fact() instanceof ChangeEnded end) {
+            // A release says nothing about the states that later applies store.
+            end.order()
+                    .map(order -> order.place().stack())
+                    .filter(stack -> last.containsKey(stack)
+                            && last.get(stack).mode() == BackendMode.RELEASED
+                            && end.state().isPresent())
+                    .ifPresent(stack -> restart(stack, number));
         }
     }
 
     private void restart(String stack, long entry) {
-        last.computeIfPresent(stack, (any, it) -> new Last(it.entry, it.fact, Optional.of(entry)));
+        last.computeIfPresent(stack, (any, it) -> new Last(it.entry, it.fact, Optional.of(entry), it.kept));
     }
 
     /** Whether the stack is held until a take-in or a resume. */
@@ -67,7 +83,7 @@ public final class BackendHistory {
                                 it.mode() != BackendMode.KEPT || it.fact.locks().equals(locks))
                         .map(Last::mode)
                         .orElse(BackendMode.CLAIMING),
-                here.filter(it -> it.fact.mode() != BackendMode.RELEASED).isPresent(),
+                here.filter(Last::kept).isPresent(),
                 outside.flatMap(OutsideState::object),
                 here.isEmpty() || outside.filter(it -> it.object().isEmpty()).isPresent());
     }

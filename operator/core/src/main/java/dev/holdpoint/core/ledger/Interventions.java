@@ -43,6 +43,11 @@ public record Interventions(History history) {
                 .filter(before -> !before.isEmpty())
                 .filter(before -> entries.subList(before.size(), entries.size()).stream()
                         .noneMatch(later -> later.fact() instanceof LedgerGap
+                                // Its signer cannot have known of that loss.
+                                || (later.fact() instanceof BackendRecorded lost
+                                        && lost.mode().isLost()
+                                        && request.action() == Action.RESUME
+                                        && lost.stack().equals(request.target()))
                                 || (later.fact() instanceof Intervention it && overlaps(it, request))))
                 .isPresent();
     }

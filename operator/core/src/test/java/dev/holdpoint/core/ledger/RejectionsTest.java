@@ -9,11 +9,11 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.approval.NamedRosters;
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.PlannedResources;
 import dev.holdpoint.core.approval.ReviewAnswers;
 import dev.holdpoint.core.approval.Roster;
-import dev.holdpoint.core.approval.Rosters;
 import dev.holdpoint.core.approval.RoundContent;
 import dev.holdpoint.core.approval.RoundScope;
 import dev.holdpoint.core.approval.SignedTag;
@@ -39,7 +39,7 @@ class RejectionsTest {
 
     private final Book book = new Book();
     private final Map<String, Set<String>> stacks = new HashMap<>();
-    private Roster roster = Rosters.of(PEOPLE.toArray(String[]::new));
+    private Roster roster = NamedRosters.of(PEOPLE.toArray(String[]::new));
     private Instant now = Book.NOON;
     private int reviews;
 
@@ -224,7 +224,7 @@ class RejectionsTest {
     @Test
     void the_rejection_of_somebody_who_left_the_roster_is_only_named() {
         sign(round("v1", "app", 1, 1), "erin", REJECT);
-        roster = Rosters.of("ada", "ben");
+        roster = NamedRosters.of("ada", "ben");
         assertThat(of(round("v1", "app", 2, 1))).containsExactly("erin LEFT_ROSTER");
         VoteContext own = round("v1", "app", 1, 1);
         assertThat(BallotView.Denied.of(

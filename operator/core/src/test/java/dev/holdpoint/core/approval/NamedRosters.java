@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Rosters for the tests of other packages. */
-public final class Rosters {
-    private Rosters() {}
+public final class NamedRosters {
+    private NamedRosters() {}
 
     /** The first two sign settings. */
     public static Roster of(String... names) {
