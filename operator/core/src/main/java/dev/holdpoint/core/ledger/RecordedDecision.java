@@ -2,7 +2,6 @@ package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
-import dev.holdpoint.core.approval.RoundBasis;
 import dev.holdpoint.core.approval.RoundContent;
 import dev.holdpoint.core.approval.RoundScope;
 import dev.holdpoint.core.approval.TagOrder;
@@ -134,10 +133,11 @@ record RecordedDecision(
                 .flatMap(own -> round.scope().map(it -> it.revision().equals(own.revision())))
                 .orElseGet(() -> poll.template().equals(round.template())
                         || (uid().equals(round.template().subject().uid())
-                                && poll.basis().isPresent()
                                 && poll.basis()
-                                        .map(RoundBasis::sourceCommit)
-                                        .equals(round.basis().map(RoundBasis::sourceCommit))));
+                                        .filter(own -> round.basis()
+                                                .filter(it -> it.sourceCommit().equals(own.sourceCommit()))
+                                                .isPresent())
+                                        .isPresent()));
     }
 
     /** The approvals that its round needed; 0 if the entry is too old to say. */

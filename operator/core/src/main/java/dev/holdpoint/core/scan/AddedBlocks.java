@@ -109,7 +109,7 @@ public final class AddedBlocks {
 
         /** A last line without a line break may get either kind. */
         private static boolean isSame(BlockFile ancestor, int index, String line) {
-            return ancestor.unterminated() && index == ancestor.lines().size() - 1
+            return (ancestor.unterminated() && index == ancestor.lines().size() - 1)
                     ? ancestor.line(index).stripTrailing().equals(line.stripTrailing())
                     : ancestor.line(index).equals(line);
         }

@@ -17,7 +17,6 @@ class BallotTest {
     private final VoteFixture scene = new VoteFixture();
     private final Vote alice = scene.sound(scene.vote("alice", "approve"));
     private final Vote bob = scene.sound(scene.vote("bob", "approve"));
-    private final Vote carol = scene.sound(scene.vote("carol", "approve"));
 
     private Ballot judge(Recorded recorded, Quorum quorum, Vote... votes) {
         return Ballot.judge(scene.template, List.of(votes), recorded, quorum);
