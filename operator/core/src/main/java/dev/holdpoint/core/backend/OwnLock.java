@@ -11,8 +11,7 @@ import java.util.Optional;
  * @param order the apply that makes it so, if that is known
  */
 public record OwnLock(String stack, boolean behind, Optional<BackendSnapshot.Order> order) {
-    private static final String EMERGENCY =
-            " In an emergency, see docs/operate/state-backend.md in Holdpoint's manual.";
+    private static final String EMERGENCY = " In an emergency, see docs/operate/emergencies.md in Holdpoint's manual.";
 
     /** Whether a lock of Holdpoint already says this. A warning that names an order stays until the object is current. */
     boolean isShownBy(BackendLock lock) {

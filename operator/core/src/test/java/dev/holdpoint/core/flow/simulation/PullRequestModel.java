@@ -167,7 +167,12 @@ final class PullRequestModel {
                     forge.set(change.pull, PullState.CLOSED);
                 }
             }
-            case RECORD_SHOWN, REQUEST_REVIEWS, ANSWER_COMMANDS, READ_FEEDBACK, FINISH_COMMENT -> {}
+            case RECORD_SHOWN,
+                    REQUEST_REVIEWS,
+                    ANSWER_COMMANDS,
+                    ANSWER_LATE_REVIEWS,
+                    READ_FEEDBACK,
+                    FINISH_COMMENT -> {}
             default -> throw new IllegalStateException("not simulated: " + action);
         }
         return Reply.DONE;
