@@ -15,7 +15,7 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 
 /**
  * After a take-in, lets only the pull request with the outside edits apply. Any other plan lacks those edits, and would undo
@@ -25,7 +25,7 @@ record TakeInHold(Forges forges, Clock clock) implements ApplyHold {
     @Override
     public Optional<Outcome> check(AttestorObservation seen) {
         ChangeContext context = seen.context().orElseThrow();
-        SortedSet<Long> awaited = new TakeIns(context.history()).awaited(context.stack());
+        Set<Long> awaited = new TakeIns(context.history()).awaited(context.stack());
         if (ChangeOperation.of(context.change()).storesState()
                 || ChangeGroup.pullRequest(context.change())
                         .filter(awaited::contains)

@@ -6,10 +6,10 @@ import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.ports.git.Repository;
 import java.time.Instant;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -57,11 +57,11 @@ public record AppliedMerge(Repository repository, String commit) {
      *
      * @param applied which of the merge's files were applied from an earlier version of this source
      */
-    public SortedSet<String> takenBackBy(String source, MergeRule rule, String base, Predicate<String> applied) {
+    public NavigableSet<String> takenBackBy(String source, MergeRule rule, String base, Predicate<String> applied) {
         if (!repository.contains(base, commit) || repository.contains(source, commit)) {
             return new TreeSet<>();
         }
-        SortedSet<String> files = repository.touched(before(), commit).keySet().stream()
+        NavigableSet<String> files = repository.touched(before(), commit).keySet().stream()
                 .filter(applied)
                 .collect(Collectors.toCollection(TreeSet::new));
         Optional<ThreeWayMerge> instead = ThreeWayMerge.of(repository, rule, before(), source);
