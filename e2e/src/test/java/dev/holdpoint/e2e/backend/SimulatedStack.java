@@ -140,7 +140,7 @@ final class SimulatedStack implements BackendWriter.Authority, AutoCloseable {
         try {
             return method.invoke(real, given);
         } catch (InvocationTargetException | IllegalAccessException e) {
-            throw new AssertionError(e);
+            throw new LinkageError(e.getMessage(), e);
         }
     }
 

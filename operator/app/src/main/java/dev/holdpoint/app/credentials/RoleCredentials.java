@@ -2,6 +2,7 @@ package dev.holdpoint.app.credentials;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ForgeSpec;
+import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.ModuleDownloads;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.forge.ForgeAddress;
@@ -219,6 +220,7 @@ public final class RoleCredentials implements GitLogins {
         stored.setSpec(new RepositorySpec());
         stored.getSpec().url = server.url();
         stored.getSpec().forge = new ForgeSpec();
+        stored.getSpec().forge.type = ForgeType.GitHub;
         return new GitHubApp(
                 ForgeAddress.of(stored),
                 settings.id(),
