@@ -160,7 +160,7 @@ final class ArchitectureRules {
         rules.put(
                 "only other programs get temporary folders",
                 inCliOnly(
-                        "TemporaryFolder|KeygenSigner|TagSigner|RoleKeys|LocalEngine|EngineCall|BaseCheckout|NewStacks|FetchedLedger",
+                        "TemporaryFolder|KeygenSigner|TagSigner|RoleKeys|LocalEngine|EngineCall|BaseCheckout|NewStacks|FetchedLedger|WorkingTree",
                         ".*(TemporaryFolder.create|Files.createTempDirectory)"));
         rules.put("nothing asks which route settings take", routesAreNotTested());
         rules.put("the CLI has one error for bad input", oneUserError());

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.propose;
 
 import dev.holdpoint.api.EditOperation;
+import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
 import dev.holdpoint.core.change.RefNames;
@@ -184,26 +185,17 @@ final class WorkingTree {
 
     /** Git's merge of three texts; empty if they conflict or are binary. */
     Optional<byte[]> mergeText(byte[] ancestor, byte[] ours, byte[] theirs) {
-        try {
-            Path folder = Files.createTempDirectory("holdpoint-merge");
-            List<Path> files =
-                    Stream.of("ours", "ancestor", "theirs").map(folder::resolve).toList();
-            try {
-                Path result = Files.write(files.get(0), ours);
-                return git.succeeds(
-                                "merge-file",
-                                "-q",
-                                result.toString(),
-                                Files.write(files.get(1), ancestor).toString(),
-                                Files.write(files.get(2), theirs).toString())
-                        ? Optional.of(Files.readAllBytes(result))
-                        : Optional.empty();
-            } finally {
-                for (Path file : files) {
-                    Files.deleteIfExists(file);
-                }
-                Files.delete(folder);
-            }
+        try (TemporaryFolder folder = TemporaryFolder.create()) {
+            Path result = Files.write(folder.path().resolve("ours"), ours);
+            return git.succeeds(
+                            "merge-file",
+                            "-q",
+                            result.toString(),
+                            Files.write(folder.path().resolve("ancestor"), ancestor)
+                                    .toString(),
+                            Files.write(folder.path().resolve("theirs"), theirs).toString())
+                    ? Optional.of(Files.readAllBytes(result))
+                    : Optional.empty();
         } catch (IOException e) {
             throw UserError.unavailable("cannot use the temporary folder: " + e.getMessage());
         }

@@ -69,10 +69,11 @@ public record StateImport(String stack, String namespace, String name, String re
         String user = StateChanges.person(cluster, "import");
         StackState target = ClusterOptions.stack(cluster, stack);
         if (target.getStatus() != null && target.getStatus().current != null) {
-            throw UserError.refused("the stack " + stack + " already has state (serial "
-                    + target.getStatus().current.serial
-                    + "). Import into a new stack, or add single resources with `import` blocks."
-                    + " After an apply outside Holdpoint, run `holdpoint state restore " + stack + " --file FILE`.");
+            throw UserError.refused(
+                    "the stack " + stack + " already has state (serial "
+                            + target.getStatus().current.serial
+                            + "). Import into a new stack, or add single resources with `import` blocks."
+                            + " After an apply outside Holdpoint, take its state in with `holdpoint state restore` (docs/operate/take-in.md).");
         }
         return StateChanges.openWithUpload(cluster, change(user, state.digest()), state.bytes(), name != null);
     }

@@ -133,8 +133,8 @@ public record BackendStatus(Reason reason, String message, Optional<String> comm
                     found + ", so the cluster's last state was not written there. To leave the object as it is, remove"
                             + " spec.backend and any lock of Holdpoint. Otherwise remove spec.observe, and take the object in");
         }
-        String takeIn = "holdpoint state restore " + seen.settings().stack() + " --from-backend"
-                + (missing ? " --discard" : "");
+        String takeIn = "holdpoint state restore " + seen.settings().stack()
+                + (missing ? " --from-backend --discard" : " --from-backend");
         return new BackendStatus(
                 Reason.FOREIGN_WRITE,
                 found

@@ -4,6 +4,7 @@ import dev.holdpoint.core.scan.BlockFile.Address;
 import dev.holdpoint.core.scan.BlockFile.Gap;
 import dev.holdpoint.core.scan.BlockFile.Place;
 import dev.holdpoint.core.scan.BlockFile.Range;
+import dev.holdpoint.core.text.Frozen;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -151,8 +152,8 @@ public final class AddedBlocks {
 
         /** The inserted lines without the blocks that the other insertion has too, with their comments. */
         private List<String> without(Insertion other, Range theirs, Range own) {
-            Set<Address> present = Set.copyOf(other.gap.added());
-            Set<String> presentLines = Set.copyOf(other.file.lines(theirs));
+            Set<Address> present = Frozen.set(other.gap.added());
+            Set<String> presentLines = Frozen.set(other.file.lines(theirs));
             List<String> kept = new ArrayList<>();
             int from = own.from();
             for (Address address : gap.added()) {
