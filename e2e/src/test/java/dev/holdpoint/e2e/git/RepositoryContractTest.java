@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
+import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.ports.git.CommitDraft.FileWrite;
 import dev.holdpoint.ports.git.PushResult;
 import dev.holdpoint.ports.git.RefMove;
 import dev.holdpoint.ports.git.Refs;
 import dev.holdpoint.ports.git.UntrustedRef;
+import dev.holdpoint.reconcile.commits.PreviewCommit;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -218,6 +223,32 @@ class RepositoryContractTest {
         assertThat(repository.touched(base, side))
                 .isEqualTo(Map.of("infra/shop/main.tf", 0100644, "infra/shop/variables.tf", 0));
         assertThat(repository.emails(base, side)).containsExactlyInAnyOrder("ann@shop.example", "bob@shop.example");
+    }
+
+    @Test
+    void the_authors_of_the_base_branch_are_left_out_even_if_its_newest_commits_have_the_oldest_dates() {
+        Instant later = Instant.now().plus(Duration.ofDays(1));
+        String fork = main();
+        for (int i = 0; i < 10; i++) {
+            fork = dated(fork, later.plusSeconds(i), "old");
+        }
+        String base = dated(dated(dated(fork, Instant.EPOCH, "base"), Instant.EPOCH, "base"), Instant.EPOCH, "base");
+
+        assertThat(repository.emails(base, dated(fork, later.plusSeconds(10), "side")))
+                .contains("side@shop.example")
+                .doesNotContain("old@shop.example");
+    }
+
+    private String dated(String parent, Instant time, String coAuthor) {
+        return repository.write(new CommitDraft(
+                List.of(parent),
+                Optional.of(parent),
+                new TreeMap<>(),
+                PreviewCommit.OPERATOR,
+                PreviewCommit.OPERATOR,
+                time,
+                "Edit\n\nCo-authored-by: Somebody <" + coAuthor + "@shop.example>\n",
+                Optional.empty()));
     }
 
     @Test

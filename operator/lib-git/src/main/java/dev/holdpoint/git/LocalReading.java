@@ -204,7 +204,8 @@ final class LocalReading {
                 for (RevCommit next = walk.next(); next != null && found.size() < MAX_ADDRESSES; next = walk.next()) {
                     Set<String> addresses = new TreeSet<>();
                     CommitAddresses.gather(raw(reader, next), addresses);
-                    if (!found.containsAll(addresses) && !skipped.test(next.name())) {
+                    // The walk goes by date, so it also gives commits that "from" reaches only through older dates.
+                    if (!found.containsAll(addresses) && !contains(from, next.name()) && !skipped.test(next.name())) {
                         found.addAll(addresses);
                     }
                 }
