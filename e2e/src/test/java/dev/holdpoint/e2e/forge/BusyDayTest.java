@@ -1,42 +1,42 @@
 package dev.holdpoint.e2e.forge;
 
+import static dev.holdpoint.e2e.forge.DayOracle.APPROVERS;
+import static dev.holdpoint.e2e.forge.DayOracle.Decision.APPROVE;
+import static dev.holdpoint.e2e.forge.DayOracle.Decision.REJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.api.ChangeStatus;
-import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.ports.run.RunKind;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Random;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Agents edit shared files while people approve, reject, revise and close at random, and the roles restart. The roles, Git and the engine
- * are real. {@code -Dholdpoint.seeds=3,7} repeats those long days.
+ * Agents and a person edit shared files while others approve, reject and overrule, pods are lost and the roles restart. The roles, Git and
+ * the engine are real. {@code -Dholdpoint.seeds=3,7} repeats those long days.
  */
-class BusyDayTest extends OnBusyStacks {
-    private static final int MAX_OPEN = 6;
-
-    private final List<DayProposal> proposals = new ArrayList<>();
-    private final Set<DayProposal> applied = new LinkedHashSet<>();
-    private final List<String> story = new ArrayList<>();
-    private Random random;
-
-    BusyDayTest() {
-        super(GitHubRepository::withApps);
-    }
+class BusyDayTest extends OnRandomDay {
+    private final Set<DayRevision> probed = new HashSet<>();
 
     @Test
-    void a_short_day_loses_no_edit_and_no_decision() throws Exception {
-        day(0, 14);
+    void a_short_day_loses_no_edit_and_no_decision() throws Throwable {
+        day("the short day", MergeMode.Push, this::scriptedMorning);
     }
 
     static IntStream seeds() {
@@ -48,218 +48,112 @@ class BusyDayTest extends OnBusyStacks {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void a_long_day_loses_no_edit_and_no_decision(int seed) throws Exception {
-        day(seed, 24);
+    @Execution(ExecutionMode.CONCURRENT)
+    void a_long_day_loses_no_edit_and_no_decision(int seed) throws Throwable {
+        day("seed " + seed, seed % 2 == 0 ? MergeMode.Push : MergeMode.PullRequest, () -> randomMorning(seed));
     }
 
-    private void day(int seed, int actions) throws Exception {
-        random = new Random(seed);
-        String start = git("rev-parse", "main");
-        morning();
-        for (int i = 0; i < actions; i++) {
-            act();
-            work();
+    private void day(String name, MergeMode merge, Executable morning) throws Throwable {
+        try {
+            begin(merge);
+            morning.execute();
+            evening();
+            assertThatMergedPullRequestsAreComplete();
+            assertThat(baseBranch()).as("the base branch").isEqualTo(oracle.files());
+            assertThatFinalPlansAreEmpty();
+            assertThat(verifyLedger()).contains("SOUND");
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError(name + ": " + e.getMessage() + "\n" + String.join("\n", story), e);
         }
-        evening();
-
-        assertThat(proposals)
-                .as(story::toString)
-                .allMatch(it -> applied.contains(it) || it.abandoned || it.rejected || hasConflict(it));
-        assertThat(applied)
-                .containsAll(proposals.subList(0, 2))
-                .allMatch(one -> all(one, it -> it.phase == Phase.Applied));
-        copy.git("fetch", "-q", "origin", "main");
-        copy.git("checkout", "-q", "--detach", start);
-        applied.forEach(it -> copy.git("cherry-pick", it.commit));
-        assertThat(copy.git("diff", "HEAD", "FETCH_HEAD"))
-                .as("main against Git's own merge of %s", applied)
-                .isEmpty();
-        assertThatFinalPlansAreEmpty();
-        assertThat(verifyLedger()).contains("SOUND");
-        System.out.printf("seed %d: %d proposals, %d applied; %s%n", seed, proposals.size(), applied.size(), story);
+        System.out.printf("%s, %d turns:%n%s%n", name, turn, String.join("\n", story));
     }
 
-    /** Every day has two applied edits of one file, and a signed rejection that their applies must not erase. */
-    private void morning() throws Exception {
-        for (int i = 0; i < 3; i++) {
-            proposals.add(propose(AGENTS.get(i), i, file("app")));
-        }
-        awaitCounted(proposals.toArray(DayProposal[]::new));
-        approve(proposals.get(0));
-        approve(proposals.get(1));
-        reject(proposals.get(2), true);
-    }
-
-    private void act() throws Exception {
-        List<DayProposal> open = proposals.stream()
-                .skip(3)
-                .filter(it -> !it.abandoned && !applied.contains(it))
-                .toList();
-        List<DayProposal> waiting =
-                open.stream().filter(it -> isCounted(it) || isRefused(it)).toList();
-        int dice = random.nextInt(20);
-        if (dice == 0) {
-            story.add("restart");
-            stacks.restart();
-            for (DayProposal proposal : proposals) {
-                proposal.restarted = true;
-                // An unrecorded approval of an ended round is kept only by the attestor that verified that round.
-                proposal.approved &= all(
-                        proposal,
-                        it -> it.line != null
-                                || (it.phase == Phase.AwaitingApproval
-                                        && it.round.equals(it.countedRound)
-                                        && it.outdatedSince == null));
+    private void scriptedMorning() throws Exception {
+        DayPullRequest first = open(agent(), append("app"));
+        DayPullRequest second = open(agent(), append("app"));
+        DayPullRequest rebased = open(Optional.empty(), set(file("app"), 0));
+        DayPullRequest reverted = open(Optional.empty(), set(file("dns"), 1), addFile("dns"));
+        workUntil("the plans", () -> pulls.stream().allMatch(DayPullRequest::isCounted));
+        whileApplying = pull -> {
+            if (pull == reverted) {
+                takeBack(pull);
+                stacks.poll();
             }
-        } else if ((dice < 5 || waiting.isEmpty()) && open.size() < MAX_OPEN) {
-            proposals.add(propose(any(AGENTS), random.nextInt(RESOURCES), anyFiles()));
-            story.add("propose " + proposals.getLast());
-        } else if (!waiting.isEmpty()) {
-            decide(any(waiting));
-        }
-    }
-
-    private String[] anyFiles() {
-        return switch (random.nextInt(8)) {
-            case 0 -> new String[] {MODULE};
-            case 1 -> new String[] {file("dns"), file("network")};
-            default -> new String[] {file(any(STACKS))};
         };
+        sign("ben", rebased, REJECT);
+        click("carl", first, APPROVE);
+        sign("ada", reverted, APPROVE);
+        workUntil("the first merge", () -> !isOpen(first));
+
+        rebase(rebased, rebased.last().edits(), "rebased");
+        restart();
+        stacks.playing = run -> run.kind() != RunKind.APPLY || !run.stack().equals("app");
+        click("carl", second, APPROVE);
+        workUntil("the second order", () -> second.has(Phase.Approved));
+        click("ada", second, REJECT);
+        stacks.playing = run -> true;
+        workUntil("the rebased plan", rebased::isCounted);
+        click("carl", rebased, APPROVE);
+        work();
+        click("ada", rebased, APPROVE);
     }
 
-    private <T> T any(List<T> all) {
-        return all.get(random.nextInt(all.size()));
-    }
-
-    private boolean isRefused(DayProposal proposal) {
-        return !all(proposal, it -> it.phase != Phase.Refused)
-                && all(proposal, it -> it.pullRequest != null && it.pullRequest.number != null);
-    }
-
-    private boolean hasConflict(DayProposal proposal) {
-        return !all(
-                proposal,
-                it -> it.findings == null
-                        || it.findings.stream().noneMatch(finding -> finding.rule.equals("edit-conflict")));
-    }
-
-    private void decide(DayProposal proposal) throws Exception {
-        int dice = random.nextInt(12);
-        if (dice == 0) {
-            story.add("close " + proposal.name);
-            hosted.closePullRequest("carl", status(proposal).pullRequest.number);
-            proposal.abandoned = true;
-        } else if (dice < 3 || isRefused(proposal)) {
-            proposals.add(revise(proposal, dice == 1));
-            story.add("revise " + proposal.name + (dice == 1 ? " with the same effects as " : " as ")
-                    + proposals.getLast().name);
-        } else if (dice >= 6) {
-            approve(proposal);
-        } else if (!proposal.rejected) {
-            reject(proposal, random.nextBoolean());
-        } else {
-            story.add("ben gives in on " + proposal.name);
-            if (proposal.rejectionSigned) {
-                sign("ben", proposal, random.nextBoolean() ? "approve" : "withdraw");
-            } else {
-                click("ben", proposal, HostedRepository.ReviewAction.APPROVE);
-            }
-            proposal.rejected = false;
+    private void workUntil(String what, BooleanSupplier done) throws Exception {
+        for (int start = turn; !done.getAsBoolean(); work()) {
+            assertThat(turn - start)
+                    .as(() -> "waiting for " + what + "; " + leftOver())
+                    .isLessThan(40);
         }
     }
 
-    private void reject(DayProposal proposal, boolean signed) throws IOException {
-        story.add("reject " + proposal.name + (signed ? " by tag" : ""));
-        if (signed) {
-            sign("ben", proposal, "reject");
-        } else {
-            click("ben", proposal, HostedRepository.ReviewAction.REQUEST_CHANGES);
-        }
-        proposal.rejected = true;
-        proposal.rejectionSigned |= signed;
-        proposal.approved = false;
-    }
-
-    /** Only Ada approves, so nobody overrules Ben. */
-    private void approve(DayProposal proposal) throws IOException {
-        List<String> plans =
-                parts(proposal).stream().map(it -> it.getStatus().plan.digest).toList();
-        if (proposal.approved || plans.equals(proposal.approvedPlans)) {
-            return;
-        }
-        story.add("approve " + proposal.name);
-        if (random.nextBoolean()) {
-            sign("ada", proposal, "approve");
-        } else {
-            click("ada", proposal, HostedRepository.ReviewAction.APPROVE);
-        }
-        proposal.approvedPlans = plans;
-        proposal.approved = !proposal.rejected && !proposal.restarted;
-    }
-
-    private void work() throws Exception {
-        stacks.work();
-        for (DayProposal proposal : proposals) {
-            if (applied.contains(proposal)) {
-                continue;
-            }
-            if (!all(proposal, it -> it.phase != Phase.Applied)) {
-                assertThat(proposal.rejected)
-                        .as("%s was applied against a rejection: %s", proposal, story)
-                        .isFalse();
-                applied.add(proposal);
-            } else if (proposal.approved && !proposal.abandoned) {
-                assertThat(parts(proposal))
-                        .extracting(InfrastructureChange::getStatus)
-                        .filteredOn(BusyDayTest::asksForApproval)
-                        .extracting(it -> it.message)
-                        .as("Ada was asked again for %s: %s", proposal, story)
-                        .isEmpty();
-            }
-            proposal.approved |= !proposal.rejected && all(proposal, it -> it.line != null);
-        }
-    }
-
-    private static boolean asksForApproval(ChangeStatus status) {
-        return status.phase == Phase.AwaitingApproval
-                && status.round.equals(status.countedRound)
-                && status.outdatedSince == null
-                && status.line == null
-                && "approvers".equals(status.nextActor);
-    }
-
-    /** Ada approves all that is left, rejected or not, until each change has ended or waits for its requester. */
+    /** Everything that is open must reach its end. Each revision gets one approval against its rejections before those are taken back. */
     private void evening() throws Exception {
-        for (int turns = 0, quiet = 0; quiet < 3; turns++) {
-            for (DayProposal proposal : proposals) {
-                if (!proposal.abandoned && isCounted(proposal)) {
-                    approve(proposal);
+        story.add("evening");
+        for (int start = turn; !open().isEmpty() || !unsettled().isEmpty(); work()) {
+            assertThat(turn - start).as(this::leftOver).isLessThan(80);
+            for (DayPullRequest pull : pulls) {
+                if (isOpen(pull) && !recover(pull) && pull.isCounted() && isQuiet(pull)) {
+                    finish(pull);
                 }
             }
-            work();
-            // Nobody approves the other stacks of a proposal that its requester must correct.
-            Set<String> returned = proposals.stream()
-                    .filter(it -> hasConflict(it) && "requester".equals(status(it).nextActor))
-                    .flatMap(it -> parts(it).stream())
-                    .filter(it -> "approvers".equals(it.getStatus().nextActor))
-                    .map(it -> it.getMetadata().getUid())
-                    .collect(Collectors.toSet());
-            List<String> unsettled = stacks.changes().stream()
-                    .filter(it -> !returned.contains(it.getMetadata().getUid()))
-                    .filter(it -> it.getStatus() == null
-                            || !Set.of("nobody", "requester").contains(it.getStatus().nextActor))
-                    .map(it -> it.getMetadata().getName() + ": "
-                            + (it.getStatus() == null ? "new" : it.getStatus().message))
-                    .toList();
-            quiet = unsettled.isEmpty() ? quiet + 1 : 0;
-            assertThat(turns)
-                    .as("these never settle: %s after %s", unsettled, story)
-                    .isLessThan(80);
+        }
+    }
+
+    private void finish(DayPullRequest pull) throws IOException {
+        List<String> others = new ArrayList<>(APPROVERS);
+        others.removeAll(rejecters(pull));
+        boolean rejected = pull.has(Phase.Rejected);
+        if (!others.isEmpty() && (rejected || pull.asksForApproval()) && probed.add(pull.last())) {
+            decide(any(others), pull, APPROVE);
+        } else if (rejected) {
+            giveIn(pull, true);
+        } else if (pull.asksForApproval()) {
+            sign(any(SIGNERS), pull, APPROVE);
+        }
+    }
+
+    private void assertThatMergedPullRequestsAreComplete() {
+        for (DayPullRequest pull : pulls) {
+            Map<Long, DayRevision> last = new HashMap<>();
+            pull.revisions.stream().filter(pull.numbers::containsKey).forEach(it -> last.put(pull.numbers.get(it), it));
+            last.forEach((number, revision) -> {
+                if (hosted.page(number).state() == PullRequestState.Merged
+                        || (!pull.abandoned && revision.equals(pull.last()))) {
+                    assertThat(oracle.unapplied(revision))
+                            .as(
+                                    "the edits of %s that were not applied, although #%d has ended",
+                                    revision.name(), number)
+                            .isEmpty();
+                }
+            });
         }
     }
 
     private void assertThatFinalPlansAreEmpty() throws Exception {
-        List<DayProposal> plans = STACKS.stream()
+        List<DayProposal> plans = pulls.stream()
+                .flatMap(it -> it.revisions.stream())
+                .flatMap(OnDayAuthors::stacksOf)
+                .distinct()
                 .map(it -> proposal(AGENTS.getFirst(), 0, "", file(it)))
                 .toList();
         plans.forEach(plan -> create(plan, spec -> spec.source.reapply = true));

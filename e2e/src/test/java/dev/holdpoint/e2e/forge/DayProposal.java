@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import java.util.List;
 
-/** One version of an agent's proposal in {@link BusyDayTest}, and what people decided about it. */
+/** One version of an agent's proposal in {@link OnBusyStacks}. */
 final class DayProposal {
     final String name;
     final String agent;
@@ -10,25 +10,8 @@ final class DayProposal {
     final int resource;
     final String value;
 
-    /** The base commit and the agent's own commit, as plain Git made it. */
+    /** The base commit that the agent edited. */
     String fork = "";
-
-    String commit = "";
-
-    boolean rejected;
-    boolean rejectionSigned;
-
-    /** Whether it was revised or closed. */
-    boolean abandoned;
-
-    /** Whether its approval meets the conditions for being kept. */
-    boolean approved;
-
-    /** The plans that its approver has approved last. */
-    List<String> approvedPlans = List.of();
-
-    /** Whether the roles were restarted since it was opened, and so may not know an outdated round. */
-    boolean restarted;
 
     DayProposal(String name, String agent, List<String> files, int resource, String value) {
         this.name = name;

@@ -52,7 +52,14 @@ abstract class OnBusyStacks extends OnSeveralStacks {
 
     @BeforeEach
     void createResources() throws Exception {
-        install(false, true, OnBusyStacks::adjust);
+        createResources(settings -> {});
+    }
+
+    void createResources(Consumer<HasMetadata> more) throws Exception {
+        install(false, true, settings -> {
+            adjust(settings);
+            more.accept(settings);
+        });
 
         copy = cloneAs("ada");
         String resources = IntStream.range(0, RESOURCES)
@@ -105,9 +112,6 @@ abstract class OnBusyStacks extends OnSeveralStacks {
                 sameEffects ? older.value : "v" + opened,
                 older.files.toArray(String[]::new));
         open(revision, sameEffects ? older.fork : git("rev-parse", "main"), revision::edit, older.name);
-        revision.rejected = sameEffects && older.rejected;
-        revision.rejectionSigned = older.rejectionSigned;
-        older.abandoned = true;
         return revision;
     }
 
@@ -122,11 +126,8 @@ abstract class OnBusyStacks extends OnSeveralStacks {
                     .getFirst();
             file.path = path;
             files.add(file);
-            Files.writeString(copy.folder.resolve(path), file.content);
         }
-        copy.git("commit", "-qam", proposal.name);
         proposal.fork = fork;
-        proposal.commit = copy.git("rev-parse", "HEAD").strip();
         create(proposal, spec -> {
             spec.supersedes = supersedes;
             spec.source.files = files;
@@ -203,7 +204,11 @@ abstract class OnBusyStacks extends OnSeveralStacks {
 
     /** Signs each of the proposal's plans with plain Git. */
     void sign(String person, DayProposal proposal, String decision) throws IOException {
-        for (InfrastructureChange change : parts(proposal)) {
+        sign(person, parts(proposal), decision);
+    }
+
+    void sign(String person, List<InfrastructureChange> changes, String decision) throws IOException {
+        for (InfrastructureChange change : changes) {
             String branch = RefNames.branch(ChangeIds.of(change));
             String prefix = branch + "/r" + change.getStatus().round + "/" + person + "/";
             String tag = prefix + (copy.git("tag", "-l", prefix + "*").lines().count() + 1);
@@ -223,11 +228,15 @@ abstract class OnBusyStacks extends OnSeveralStacks {
         pushTag("ben", request.ref("ben").substring("refs/tags/".length()), request.message());
     }
 
+    /** Ahead of the forge's clock, which each review moves on. */
+    Instant signingTime() {
+        return Instant.now().plus(Duration.ofDays(1)).plusSeconds(++tags);
+    }
+
     /** Tags the commit that was fetched last. */
     void pushTag(String person, String tag, String message) throws IOException {
         Path text = Files.writeString(pods.resolve("decision"), message);
-        // Ahead of the forge's clock, which each review moves on.
-        long time = Instant.now().plus(Duration.ofDays(1)).getEpochSecond() + ++tags;
+        long time = signingTime().getEpochSecond();
         Processes.must(
                 copy.folder,
                 "env",

@@ -69,6 +69,9 @@ final class SeveralStacks {
 
     final PendingRuns runs = new PendingRuns();
 
+    /** Called in an apply pod's thread once its change is {@code Applying}. The pod waits meanwhile, so this may {@link #poll}. */
+    Consumer<RunRequest> onClaim = run -> {};
+
     /** The stacks in the order in which their apply runs ended. */
     final List<String> applies = new ArrayList<>();
 
@@ -245,6 +248,11 @@ final class SeveralStacks {
                 play(run);
             }
         }
+        poll();
+    }
+
+    /** Two seconds pass, in which the roles poll and reconcile. */
+    void poll() {
         world.now = world.now.plusSeconds(2);
         runs.created = ports.clock().instant();
         controller.takeInPullRequests(Runnable::run);
@@ -264,11 +272,16 @@ final class SeveralStacks {
         InfrastructureChange change = world.changes().byUid(run.change().uid).orElseThrow();
         return change.getStatus().phase == Phase.Approved
                 && Withdrawals.of(change).isEmpty()
-                && ports.ledgers()
-                        .apply(world.repository())
-                        .read(Optional.empty())
-                        .intent(run.stack(), change.getStatus().approval.order)
-                        .isEmpty();
+                && !isReleased(change);
+    }
+
+    /** Whether the ledger names a pod for the change's order. */
+    boolean isReleased(InfrastructureChange change) {
+        return ports.ledgers()
+                .apply(world.repository())
+                .read(Optional.empty())
+                .intent(ChangeGroup.stack(change), change.getStatus().approval.order)
+                .isPresent();
     }
 
     /** A render pod starts beside its plan pod, which may fail and be started again. */
@@ -312,7 +325,9 @@ final class SeveralStacks {
         InfrastructureChange change = world.changes().byUid(run.change().uid).orElseThrow();
         Optional<RunApi.Assignment> given = desk.assignment(pod);
         if (given.isPresent() && run.kind() == RunKind.APPLY) {
-            pods.apply(given.get(), it -> ShopGate.of(world, ports, it, () -> {}, change, PendingRuns.pod(run)));
+            pods.apply(
+                    given.get(),
+                    it -> ShopGate.of(world, ports, it, () -> onClaim.accept(run), change, PendingRuns.pod(run)));
             applies.add(run.stack());
             duringApply.run();
         } else if (given.isPresent()) {

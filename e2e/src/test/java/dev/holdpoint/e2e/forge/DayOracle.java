@@ -1,0 +1,131 @@
+package dev.holdpoint.e2e.forge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Judges a busy day by what people said and wrote. It uses no class, status or digest of the product. */
+final class DayOracle {
+    /** The people who may approve. Dora writes the ordinary pull requests and owns the agents, so she can only reject. */
+    static final List<String> APPROVERS = List.of("ada", "ben", "carl");
+
+    private static final int QUORUM = 1;
+
+    enum Decision {
+        APPROVE,
+        REJECT,
+        WITHDRAW
+    }
+
+    /** @param signed a tag, and otherwise a click or a comment */
+    record Word(long pullRequest, DayRevision revision, String person, Decision decision, boolean signed) {
+        /** Only a signature answers a signed rejection, because a forge account is weaker than a key. */
+        private boolean answers(Word no) {
+            return person.equals(no.person) && (signed || !no.signed);
+        }
+    }
+
+    private final List<Word> words = new ArrayList<>();
+    private final Set<DayEdit> appliedEdits = new HashSet<>();
+    private final Map<String, String> files;
+
+    /** @param files the base branch in the morning, by path */
+    DayOracle(Map<String, String> files) {
+        this.files = new TreeMap<>(files);
+    }
+
+    void hear(Word word) {
+        words.add(word);
+    }
+
+    private List<Word> wordsOn(long pullRequest) {
+        return words.stream().filter(it -> it.pullRequest() == pullRequest).toList();
+    }
+
+    boolean wasRejected(long pullRequest) {
+        return wordsOn(pullRequest).stream().anyMatch(it -> it.decision() == Decision.REJECT);
+    }
+
+    /** The people who rejected the pull request and have not withdrawn since. */
+    List<String> rejecters(long pullRequest) {
+        return rejecters(pullRequest, List.of());
+    }
+
+    /** Those of them whose rejection is not lifted for this revision. */
+    List<String> objectors(long pullRequest, DayRevision revision) {
+        return rejecters(pullRequest, List.of(revision));
+    }
+
+    private List<String> rejecters(long pullRequest, List<DayRevision> liftedFor) {
+        List<Word> said = wordsOn(pullRequest);
+        return IntStream.range(0, said.size())
+                .filter(i -> said.get(i).decision() == Decision.REJECT)
+                .filter(i -> !isWithdrawn(said.get(i), said.subList(i, said.size())))
+                .filter(i ->
+                        liftedFor.stream().noneMatch(it -> isLifted(said.get(i), said.subList(i, said.size()), it)))
+                .mapToObj(i -> said.get(i).person())
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isWithdrawn(Word no, List<Word> later) {
+        return later.stream().anyMatch(it -> it.decision() == Decision.WITHDRAW && it.answers(no));
+    }
+
+    private static boolean isLifted(Word no, List<Word> later, DayRevision revision) {
+        List<Word> approvals = later.stream()
+                .filter(it -> it.decision() == Decision.APPROVE && it.revision().equals(revision))
+                .toList();
+        long others = approvals.stream()
+                .map(Word::person)
+                .filter(it -> APPROVERS.contains(it) && !it.equals(no.person()))
+                .distinct()
+                .count();
+        return others > QUORUM || approvals.stream().anyMatch(it -> it.answers(no));
+    }
+
+    /** Whether enough people have approved this revision, ever. */
+    boolean isApproved(DayRevision revision) {
+        return words.stream()
+                        .filter(it -> it.decision() == Decision.APPROVE
+                                && it.revision().equals(revision))
+                        .map(Word::person)
+                        .filter(APPROVERS::contains)
+                        .distinct()
+                        .count()
+                >= QUORUM;
+    }
+
+    /** Adds one stack's edits of a revision to the expected base branch. None may overwrite a value that its author has not seen. */
+    void applied(DayRevision revision, String stack) {
+        for (DayEdit edit : revision.edits()) {
+            if (edit.isUsedBy(stack) && appliedEdits.add(edit)) {
+                String text = files.getOrDefault(edit.file(), "");
+                assertThat(edit.valueIn(text))
+                        .as("the value that %s overwrites with %s", revision.name(), edit)
+                        .isIn(edit.before(), edit.after());
+                files.put(edit.file(), edit.applyTo(text));
+                files.remove(edit.file(), "");
+            }
+        }
+    }
+
+    /** The edits of a revision that would change the expected base branch, and were never applied. */
+    List<DayEdit> unapplied(DayRevision revision) {
+        return revision.edits().stream()
+                .filter(it -> !appliedEdits.contains(it))
+                .filter(it -> !it.valueIn(files.getOrDefault(it.file(), "")).equals(it.after()))
+                .toList();
+    }
+
+    /** The expected base branch, by path. */
+    Map<String, String> files() {
+        return Map.copyOf(files);
+    }
+}

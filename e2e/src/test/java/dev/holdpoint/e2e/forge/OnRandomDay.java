@@ -1,0 +1,304 @@
+package dev.holdpoint.e2e.forge;
+
+import static dev.holdpoint.e2e.forge.DayOracle.APPROVERS;
+import static dev.holdpoint.e2e.forge.DayOracle.Decision.APPROVE;
+import static dev.holdpoint.e2e.forge.DayOracle.Decision.REJECT;
+import static dev.holdpoint.e2e.forge.DayOracle.Decision.WITHDRAW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.e2e.forge.DayOracle.Decision;
+import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.run.RunKind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+
+/** Chooses by a seed what people do on a busy day. */
+abstract class OnRandomDay extends OnBusyDay {
+    private static final int TURNS = 22;
+    private static final int MAX_OPEN = 3;
+    private static final int MAX_OPENED = 4;
+    static final List<String> SIGNERS = List.of("ada", "ben");
+    private static final Pattern COMMANDS = Pattern.compile("```sh\\s+(git .*?)```", Pattern.DOTALL);
+
+    private final Set<String> answered = new HashSet<>();
+    private Random random = new Random(0);
+
+    /** Something that people can do to an open pull request. */
+    private record Move(int weight, Predicate<DayPullRequest> possible, ThrowingConsumer<DayPullRequest> action) {}
+
+    void randomMorning(int seed) throws Throwable {
+        // The first numbers of neighbouring seeds are nearly equal.
+        random = new Random(new Random(seed).nextLong());
+        Map<String, Integer> starts = new HashMap<>();
+        stacks.playing = run -> run.kind() != RunKind.APPLY
+                || turn >= starts.computeIfAbsent(PendingRuns.job(run), any -> turn + random.nextInt(3));
+        whileApplying = this::interfere;
+        while (turn < TURNS) {
+            List<DayPullRequest> open = open();
+            if (open.size() < MAX_OPEN && pulls.size() < MAX_OPENED) {
+                openAny();
+            }
+            for (DayPullRequest pull : open) {
+                if (!recover(pull) && random.nextInt(3) > 0) {
+                    move(pull);
+                }
+            }
+            if (!applyRuns().isEmpty() && random.nextInt(10) == 0) {
+                losePod(any(applyRuns()));
+            } else if (random.nextInt(30) == 0) {
+                restart();
+            }
+            work();
+        }
+        stacks.playing = run -> true;
+        whileApplying = pull -> {
+            if (random.nextInt(4) == 0) {
+                takeBack(pull);
+            }
+        };
+    }
+
+    <T> T any(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+
+    Optional<String> agent() {
+        return Optional.of(any(AGENTS));
+    }
+
+    /** Most edits meet in one stack. */
+    private String anyStack() {
+        return random.nextInt(4) == 0 ? "dns" : "app";
+    }
+
+    private static String firstStack(DayPullRequest pull) {
+        return stacksOf(pull.last()).findFirst().orElseThrow();
+    }
+
+    /** The last resource stays as it is, because its lines are next to the appended blocks. */
+    private DayEdit anyEdit(String stack) {
+        return random.nextBoolean() ? append(stack) : set(file(stack), random.nextInt(RESOURCES - 1));
+    }
+
+    private void openAny() throws IOException {
+        Optional<String> author = random.nextBoolean() ? agent() : Optional.empty();
+        switch (random.nextInt(16)) {
+            case 0 -> open(author, set(MODULE, random.nextInt(RESOURCES)));
+            case 1 -> open(author, anyEdit(anyStack()), set(file("network"), 0));
+            default -> open(author, anyEdit(anyStack()));
+        }
+    }
+
+    private void move(DayPullRequest pull) throws Throwable {
+        Predicate<DayPullRequest> counted = DayPullRequest::isCounted;
+        Predicate<DayPullRequest> blocked = counted.and(it -> it.has(Phase.Rejected));
+        Predicate<DayPullRequest> unapplied = it -> it.hasNumber() && !it.claimed && !it.has(Phase.Approved);
+        Predicate<DayPullRequest> unopposed =
+                it -> it.hasNumber() && oracle.objectors(it.number(), it.last()).isEmpty();
+        List<Move> moves = Stream.of(
+                        new Move(6, counted, it -> decide(any(APPROVERS), it, APPROVE)),
+                        new Move(2, counted.and(unopposed), this::reject),
+                        new Move(1, counted.and(unopposed), this::rejectAfterTwoApprovals),
+                        new Move(2, counted.and(unapplied).and(unopposed), this::rejectDuringRevision),
+                        new Move(1, unopposed.and(it -> !it.claimed), it -> click(anyReviewer(it), it, REJECT)),
+                        new Move(3, blocked, this::overrule),
+                        new Move(3, blocked, it -> giveIn(it, random.nextBoolean())),
+                        new Move(2, counted.and(unapplied), this::revise),
+                        new Move(
+                                3,
+                                unapplied
+                                        .and(it -> oracle.wasRejected(it.number()))
+                                        .and(counted),
+                                this::revise),
+                        new Move(1, counted.and(unapplied).and(it -> turn > TURNS / 2), this::close),
+                        new Move(3, counted.negate(), it -> {}))
+                .filter(it -> it.possible().test(pull))
+                .flatMap(it -> Collections.nCopies(it.weight(), it).stream())
+                .toList();
+        any(moves).action().accept(pull);
+    }
+
+    /** GitHub lets nobody review their own pull request. */
+    private String anyReviewer(DayPullRequest pull) {
+        return pull.agent.isPresent() && random.nextInt(5) == 0 ? "dora" : any(APPROVERS);
+    }
+
+    void decide(String person, DayPullRequest pull, Decision decision) throws IOException {
+        if (SIGNERS.contains(person) && random.nextBoolean()) {
+            sign(person, pull, decision);
+        } else {
+            click(person, pull, decision);
+        }
+    }
+
+    /** A tag rejects only one of the stacks. */
+    private void reject(DayPullRequest pull) throws IOException {
+        if (random.nextBoolean()) {
+            sign(any(SIGNERS), pull, pull.last(), List.of(any(pull.counted())), REJECT);
+        } else {
+            click(anyReviewer(pull), pull, REJECT);
+        }
+    }
+
+    private void rejectAfterTwoApprovals(DayPullRequest pull) throws IOException {
+        List<String> people = new ArrayList<>(APPROVERS);
+        Collections.shuffle(people, random);
+        for (String person : people) {
+            decide(person, pull, person.equals(people.getLast()) ? REJECT : APPROVE);
+        }
+    }
+
+    /** The author revises while a reviewer reads. A tag is signed before the roles know of the revision, and a click may be later. */
+    private void rejectDuringRevision(DayPullRequest pull) throws Exception {
+        DayRevision read = pull.last();
+        List<InfrastructureChange> plans = pull.counted();
+        revise(pull);
+        if (random.nextInt(3) == 0) {
+            sign(any(SIGNERS), pull, read, plans, REJECT);
+        } else {
+            if (random.nextBoolean()) {
+                work();
+            }
+            click(anyReviewer(pull), pull, read, REJECT);
+        }
+    }
+
+    private void overrule(DayPullRequest pull) throws IOException {
+        for (String person : APPROVERS) {
+            if (!rejecters(pull).contains(person)) {
+                decide(person, pull, APPROVE);
+            }
+        }
+    }
+
+    void giveIn(DayPullRequest pull, boolean withdraw) throws IOException {
+        for (String person : rejecters(pull)) {
+            if (SIGNERS.contains(person)) {
+                sign(person, pull, withdraw ? WITHDRAW : APPROVE);
+            } else if (withdraw || !APPROVERS.contains(person)) {
+                unreject(person, pull);
+            } else {
+                click(person, pull, APPROVE);
+            }
+        }
+    }
+
+    private void revise(DayPullRequest pull) throws IOException {
+        switch (random.nextInt(5)) {
+            case 0, 1 -> rebase(pull, pull.last().edits(), "rebased");
+            case 2 ->
+                amend(
+                        pull,
+                        "revised with the same effects",
+                        pull.last().edits().getFirst().commented());
+            case 3 -> amend(pull, "extended", addFile(firstStack(pull)));
+            default ->
+                rebase(pull, List.of(anyEdit(pull.agent.isPresent() ? firstStack(pull) : anyStack())), "rewritten");
+        }
+    }
+
+    private void close(DayPullRequest pull) {
+        tell(pull, "closed");
+        hosted.closePullRequest("carl", pull.number());
+        pull.abandoned = true;
+    }
+
+    /** Happens while the pull request is applied. The roles notice it at once, or together with the outcome. */
+    private void interfere(DayPullRequest pull) throws IOException {
+        switch (random.nextInt(8)) {
+            case 0 -> amend(pull, "extended during the apply", addFile(firstStack(pull)));
+            case 1 -> click(anyReviewer(pull), pull, REJECT);
+            case 2 -> sign(any(SIGNERS), pull, pull.last(), pull.parts, REJECT);
+            case 3, 4, 5 -> takeBack(pull);
+            default -> {}
+        }
+        if (pull.touched == turn && random.nextBoolean()) {
+            stacks.poll();
+        }
+    }
+
+    /** An agent adds something else, because a proposal needs edits, and removes no resource, because it would have to declare that. */
+    void takeBack(DayPullRequest pull) throws IOException {
+        DayEdit reverted = pull.last().edits().getLast().reverted();
+        if (pull.agent.isEmpty()) {
+            amend(pull, "taken back during the apply", reverted);
+        } else if (reverted.after().isPresent()) {
+            amend(pull, "taken back during the apply", reverted, addFile(firstStack(pull)));
+        }
+    }
+
+    /** The author does what Holdpoint asks for: resolves a conflict, retries, runs commands or merges. Returns whether there was any. */
+    boolean recover(DayPullRequest pull) throws IOException {
+        if (!isQuiet(pull) || !(pull.hasNumber() || pull.has(Phase.Refused))) {
+            return false;
+        }
+        // Until the applied stacks are merged, an agent's revision would get a second pull request.
+        if (pull.any(it -> it.phase == Phase.Applied && it.outcome.merged == null)) {
+            return false;
+        }
+        boolean held = pull.any(it -> it.waiting != null && it.waiting.reason.equals("BranchRules"));
+        if (pull.has(Phase.Refused) || (held && pull.agent.isEmpty() && conflictsOnForge(pull))) {
+            assertThat(pull.agent.isPresent() && pull.last().edits().stream().allMatch(DayEdit::isAppended))
+                    .as("whether %s was refused although it only appends blocks: %s", pull, unsettled())
+                    .isFalse();
+            rebase(
+                    pull,
+                    pull.claimed ? oracle.unapplied(pull.last()) : pull.last().edits(),
+                    "rebased after a refusal or conflict");
+            return true;
+        }
+        if (held && !pull.requests.isEmpty()) {
+            dismissRequests(pull);
+            return true;
+        }
+        if (pull.has(Phase.Failed) && !pull.any(it -> it.phase == Phase.Approved || it.phase == Phase.Applying)) {
+            tell(pull, "ada comments /holdpoint plan");
+            hosted.comment("ada", pull.number(), "/holdpoint plan");
+            return true;
+        }
+        return pull.agent.isEmpty() && pull.parts.isEmpty() && answerStatus(pull);
+    }
+
+    private boolean conflictsOnForge(DayPullRequest pull) {
+        return ((GitHubRepository) hosted)
+                .state.git.conflicts(
+                        git("rev-parse", "main"), hosted.page(pull.number()).headCommit());
+    }
+
+    /** The head of Dora's pull request has no change. */
+    private boolean answerStatus(DayPullRequest pull) {
+        String head = hosted.page(pull.number()).headCommit();
+        Forge.CommitStatus.State status = hosted.status(head).orElse(Forge.CommitStatus.State.PENDING);
+        if (status == Forge.CommitStatus.State.PENDING || !answered.add(head)) {
+            return false;
+        }
+        if (status == Forge.CommitStatus.State.SUCCESS) {
+            tell(pull, "dora merges, because the status is green");
+            hosted.merge("dora", pull.number());
+        } else {
+            List<String> comments = hosted.comments(pull.number());
+            follow(
+                    pull,
+                    comments.reversed().stream()
+                            .flatMap(it -> COMMANDS.matcher(it).results())
+                            .findFirst()
+                            .orElseThrow(() -> new AssertionError("a red status without commands: " + comments))
+                            .group(1));
+        }
+        return true;
+    }
+}
