@@ -36,7 +36,7 @@ record DayEdit(String file, String resource, Optional<String> before, Optional<S
     }
 
     DayEdit reverted() {
-        return new DayEdit(file, resource, after, before);
+        return new DayEdit(file, resource, /* before= */ after, /* after= */ before);
     }
 
     /** The same effect with another text. */

@@ -249,7 +249,7 @@ abstract class OnBusyDay extends OnDayAuthors {
     private void look(DayPullRequest pull) {
         Map<String, InfrastructureChange> newest = new TreeMap<>();
         for (InfrastructureChange change : changes.stream()
-                .sorted(Comparator.comparing(OnBusyDay::sequence))
+                .sorted(Comparator.comparingInt(OnBusyDay::sequence))
                 .toList()) {
             Optional<DayRevision> revision = revisionOf(change).filter(pull.revisions::contains);
             revision.ifPresent(it -> number(change).ifPresent(number -> pull.numbers.put(it, number)));
