@@ -33,7 +33,7 @@ class RejectedRebaseTest extends OnSharedInstallation {
         assertThat(verified()).doesNotContainPattern("approved +holdpoint-agents/pr-" + pull + "-");
 
         ben.type(command(pull, "holdpoint withdraw " + pull) + " --plan "
-                + found("--plan ([0-9a-f]+)", command(pull, "holdpoint approve")));
+                + found("--plan ([0-9a-f]+)", command(pull, "holdpoint approve ")));
         awaitMerge(pull);
         assertThat(verifyLedger()).contains("ben withdrew their rejection");
     }
