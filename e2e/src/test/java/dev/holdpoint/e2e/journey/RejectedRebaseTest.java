@@ -24,12 +24,13 @@ class RejectedRebaseTest extends OnSharedInstallation {
 
         ada.type("git checkout -qf " + folder
                 + " && git clean -fdq && git fetch -q && git rebase -q origin/main && git push -qf");
-        awaitComment(pull, "**Rejected**", "`ben` rejected an earlier revision");
+        awaitComment(pull, "**Rejected earlier, waiting for approval**", "`ben` rejected an earlier revision");
         clickApprove(pull, "cleo");
         await(
                 "Cleo's click is recorded",
                 () -> verified().contains("cleo: approve holdpoint-agents/pr-" + pull + "-2-"));
-        assertThat(awaitComment(pull, "**Rejected**")).contains("Nothing is applied until they approve");
+        assertThat(awaitComment(pull, "**Rejected earlier, waiting for approval**"))
+                .contains("Nothing is applied until they approve");
         assertThat(verified()).doesNotContainPattern("approved +holdpoint-agents/pr-" + pull + "-");
 
         ben.type(command(pull, "holdpoint withdraw " + pull) + " --plan "

@@ -46,7 +46,9 @@ public enum ChangeStanding {
             case Applied -> progress.waitsFor(Actor.NOBODY) ? applied : byActor(progress);
             case Applying -> byActor(progress);
             case Refused, Rejected ->
-                change.getSpec().withdrawal == null && !ChangeState.isBecomingReady(change) ? needs_revision : working;
+                change.getSpec().withdrawal == null && !ChangeState.isBecomingReady(change)
+                        ? (progress.awaitsRejecters() ? needs_approval : needs_revision)
+                        : working;
             case Pending, Open, Planning, AwaitingApproval, Approved, Reviewed, Drafted ->
                 change.getSpec().withdrawal == null ? beforeApply(change, byActor(progress)) : working;
         };

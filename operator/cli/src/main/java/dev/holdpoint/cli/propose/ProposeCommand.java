@@ -172,7 +172,7 @@ public final class ProposeCommand extends CliCommand {
                 && result.phase() == Phase.Planning
                 && change.getStatus().members != null
                 && !result.findings().isEmpty();
-        if (!ChangeState.isOpen(change) || refusedInPart) {
+        if ((!ChangeState.isOpen(change) && !ChangeProgress.of(change).awaitsRejecters()) || refusedInPart) {
             throw UserError.refused(
                     result.change() + " is " + (refusedInPart ? "refused for a stack" : result.phase()) + "."
                             + ChangeState.reasons(change)

@@ -3,6 +3,7 @@ package dev.holdpoint.review.text;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.RejectionStatus;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.WaitCause;
 import dev.holdpoint.core.flow.WaitReason;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a change waits for, and for whom. Comments, the CLI, MCP, the console and notifications all read a status through this view,
@@ -84,6 +86,17 @@ public record ChangeProgress(ChangeStatus status, Optional<Actor> actor, String 
     /** A change keeps the phase AwaitingApproval while something other than approvals blocks it. */
     public boolean needsApprovals() {
         return phase() == Phase.AwaitingApproval && !reason().followsApproval();
+    }
+
+    /** Whether only rejections of earlier revisions block the change, so that their authors are next, and not the requester. */
+    public boolean awaitsRejecters() {
+        List<RejectionStatus> blocking = Stream.ofNullable(status.rejections)
+                .flatMap(List::stream)
+                .filter(it -> Boolean.TRUE.equals(it.blocks))
+                .toList();
+        return phase() == Phase.Rejected
+                && !blocking.isEmpty()
+                && blocking.stream().allMatch(it -> Boolean.TRUE.equals(it.revised));
     }
 
     /** Whether the plan has its approvals, and its apply has not begun. */

@@ -72,7 +72,8 @@ record StateHeadline(ChangeProgress progress) {
             case Drafted -> DRAFT;
             case Applied -> progress.needsMerge() ? NOT_MERGED : "Applied";
             case Failed -> status.stop != null && status.stop.round.equals(status.round) ? "Stopped" : "Failed";
-            case Reviewed, Merged, Rejected, Applying, Withdrawn, Superseded, Expired ->
+            case Rejected -> progress.awaitsRejecters() ? "Rejected earlier, waiting for approval" : "Rejected";
+            case Reviewed, Merged, Applying, Withdrawn, Superseded, Expired ->
                 progress.phase().name();
         };
     }
