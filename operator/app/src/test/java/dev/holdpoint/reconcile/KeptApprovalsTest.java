@@ -239,8 +239,7 @@ class KeptApprovalsTest {
         publish(policy -> policy.keepApprovals = null);
         shop.vote("ben", 1, "reject");
         shop = new ShopAtWork(world);
-        assertThat(nextRound().message)
-                .isEqualTo("rejected by ben; ben rejected round 1, which had the same edits or effects");
+        assertThat(nextRound().message).isEqualTo("rejected by ben");
         world.git.atServer("tag", "-d", "holdpoint/agents/more-memory/r1/ben/1");
         shop.planThreshold(7);
         nextRound();
