@@ -3,7 +3,7 @@ package dev.holdpoint.cli.cutover;
 import dev.holdpoint.cli.UserTerminal;
 import java.util.stream.Stream;
 
-/** Ends a run with the one thing that its user does next. */
+/** Ends a run with the next step for its user. */
 record NextStep(UserTerminal terminal) {
     /** Returns the exit code. */
     int say(int exit, String step, String... commands) {

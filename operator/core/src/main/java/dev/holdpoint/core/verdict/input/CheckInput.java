@@ -182,7 +182,7 @@ public record CheckInput(
                 written(one.action()).map(DeclaredResource::unset).orElse(Set.of()));
     }
 
-    /** Whether the path lies in an attribute that the configuration does not set, and that the provider computes during the apply. */
+    /** Whether the path is in an attribute that the configuration does not set, and that the provider computes during the apply. */
     public boolean isComputed(ClassifiedChange one, String path) {
         String attribute = path.split("\\.", 2)[0];
         return one.action().after().bare().at(attribute).getFirst() instanceof Value.Unknown
