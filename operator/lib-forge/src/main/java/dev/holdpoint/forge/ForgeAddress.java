@@ -29,11 +29,22 @@ public record ForgeAddress(String root, String owner, String name) {
     /** @throws Stalled if the settings name no web page of a repository */
     public static ForgeAddress of(ChangeRepository repository) {
         RepositorySpec spec = repository.getSpec();
+        String name = repository.getMetadata().getName();
         boolean nested = ForgeProfile.of(spec.forge.type).nestsGroups();
-        Matcher page = (nested ? NESTED_PAGE : PAGE).matcher(spec.forge.url == null ? spec.url : spec.forge.url);
+        return spec.forge.url == null
+                ? parse(name, "spec.url", spec.url, nested)
+                : parse(name, "spec.forge.url", spec.forge.url, nested);
+    }
+
+    /** The address in the {@code spec.url} of the named ChangeRepository, on a forge whose groups do not nest. */
+    public static ForgeAddress ofGitUrl(String repository, String url) {
+        return parse(repository, "spec.url", url, false);
+    }
+
+    private static ForgeAddress parse(String repository, String field, String url, boolean nested) {
+        Matcher page = (nested ? NESTED_PAGE : PAGE).matcher(url);
         if (!page.matches()) {
-            throw new Stalled("ChangeRepository " + repository.getMetadata().getName() + ": "
-                    + (spec.forge.url == null ? "spec.url" : "spec.forge.url") + " is not of the form "
+            throw new Stalled("ChangeRepository " + repository + ": " + field + " is not of the form "
                     + (nested ? "https://HOST/GROUP/NAME or https://HOST/PATH//GROUP/NAME" : "https://HOST/OWNER/NAME")
                     + "; set spec.forge.url to the repository's web page and sign it");
         }

@@ -1,10 +1,7 @@
 package dev.holdpoint.app.credentials;
 
 import dev.holdpoint.api.ChangeRepository;
-import dev.holdpoint.api.ForgeSpec;
-import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.ModuleDownloads;
-import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.github.GitHubApp;
 import dev.holdpoint.forge.github.GitHubCredential;
@@ -215,14 +212,8 @@ public final class RoleCredentials implements GitLogins {
 
     /** The App signs in at the host of the stored URL. Git needs its token before {@code spec.forge} can be verified. */
     private static GitHubApp newApp(CredentialEntry.App settings, Server server, String name) {
-        ChangeRepository stored = new ChangeRepository();
-        stored.getMetadata().setName(name);
-        stored.setSpec(new RepositorySpec());
-        stored.getSpec().url = server.url();
-        stored.getSpec().forge = new ForgeSpec();
-        stored.getSpec().forge.type = ForgeType.GitHub;
         return new GitHubApp(
-                ForgeAddress.of(stored),
+                ForgeAddress.ofGitUrl(name, server.url()),
                 settings.id(),
                 settings.installation(),
                 settings.privateKey(),
