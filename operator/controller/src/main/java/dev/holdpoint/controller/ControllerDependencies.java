@@ -11,7 +11,7 @@ record ControllerDependencies(
         RejectedPushes pushes,
         RoundReader rounds,
         RunReports reports,
-        StackQueue neighbours,
+        StackQueue stackQueue,
         Successions successions,
         PlanTurns turns,
         SshSigner operator) {}

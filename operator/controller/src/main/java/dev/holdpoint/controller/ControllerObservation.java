@@ -2,6 +2,7 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
+import dev.holdpoint.core.flow.ChangeFacts;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
@@ -11,16 +12,45 @@ import dev.holdpoint.review.derive.RoundSources;
 import java.util.Optional;
 
 /**
- * The data that one reconcile of the controller read: the snapshot to decide on, and the objects needed to execute the
- * resulting step.
+ * The data that one reconcile of the controller read: the snapshot to decide on, and the objects that its step needs.
+ *
+ * @param context empty while the change is queued, or its settings are not in force
+ * @param round present in the phases that read the change's branch
+ * @param planning present in the phase Planning
  */
 record ControllerObservation(
         ControllerSnapshot snapshot,
         Optional<ChangeContext> context,
-        ChangeBranch.Found branch,
-        Optional<InfrastructurePlan> plan,
-        Optional<RoundSources> sources,
-        Optional<Preview> preview,
-        Optional<String> previewCommit,
-        ChangeSplitter.Observation split,
-        LazyFact<Optional<CapabilityGate>> gate) {}
+        Optional<Round> round,
+        Optional<Planning> planning) {
+
+    /** The branch of an open change, and the stored plan of its current round. */
+    record Round(
+            ChangeContext context, ChangeFacts change, ChangeBranch.Found branch, Optional<InfrastructurePlan> plan) {
+        ControllerObservation with(ControllerSnapshot snapshot) {
+            return new ControllerObservation(snapshot, Optional.of(context), Optional.of(this), Optional.empty());
+        }
+    }
+
+    record Planning(
+            Optional<Rendered> rendered, ChangeSplitter.Observation split, LazyFact<Optional<CapabilityGate>> gate) {}
+
+    /** The review of a rendered plan. Its preview commit is written to the local repository. */
+    record Rendered(RoundSources sources, Preview preview, String previewCommit) {}
+
+    static ControllerObservation withoutRound(ControllerSnapshot snapshot, Optional<ChangeContext> context) {
+        return new ControllerObservation(snapshot, context, Optional.empty(), Optional.empty());
+    }
+
+    Optional<ChangeBranch.Standing> verifiedBranch() {
+        return round.flatMap(it -> it.branch().standing());
+    }
+
+    Optional<InfrastructurePlan> plan() {
+        return round.flatMap(Round::plan);
+    }
+
+    Optional<Rendered> rendered() {
+        return planning.flatMap(Planning::rendered);
+    }
+}

@@ -133,10 +133,16 @@ final class ControllerPerformer {
             case Step.EndRequeue end -> Outcome.status(s -> s.requeue = null);
             case Step.Merge merge -> merge(context(seen));
             case Step.CleanUp clean -> cleanUp(context(seen));
-            case Step.End end -> end(end, seen.split());
-            case Step.FollowMembers follow -> Outcome.status(seen.split().report());
+            case Step.End end ->
+                end(
+                        end,
+                        seen.planning()
+                                .map(ControllerObservation.Planning::split)
+                                .orElse(ChangeSplitter.Observation.NONE));
+            case Step.FollowMembers follow ->
+                Outcome.status(seen.planning().orElseThrow().split().report());
             case Step.Unsplit unsplit -> {
-                splitter.unsplit(seen.split());
+                splitter.unsplit(seen.planning().orElseThrow().split());
                 yield Outcome.status(s -> {
                     s.members = null;
                     s.findings = null;
@@ -147,7 +153,7 @@ final class ControllerPerformer {
             case Step.AwaitPermission wait -> Outcome.DONE;
             case Step.AwaitPullRequest wait -> Outcome.DONE;
             case Step.AwaitLine wait ->
-                seen.snapshot().replan().outdatedSince().isPresent()
+                context(seen).change().getStatus().outdatedSince != null
                         ? Outcome.DONE
                         : Outcome.status(s -> s.outdatedSince =
                                 clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
@@ -224,7 +230,7 @@ final class ControllerPerformer {
         ChangeContext context = context(seen);
         EditsOfChange.Building building = branches.fresh(context);
         // Where there is no branch, this very building was judged when it was looked at.
-        boolean judged = seen.snapshot().source() instanceof SourceStatus.Unbuilt;
+        boolean judged = seen.round().orElseThrow().branch().source() instanceof SourceStatus.Unbuilt;
         Optional<String> commit = building instanceof EditsOfChange.Building.Ready ready
                         && (judged || branches.against(context, building).isEmpty())
                 ? Optional.of(context.repository().write(ready.draft().signedBy(operator)))
@@ -234,7 +240,8 @@ final class ControllerPerformer {
                         || splitter.splits(context, it))
                 .isPresent();
         List<RefMove> moves = new ArrayList<>(ChangeRefs.moveTo(context, commit, held));
-        Optional<String> open = commit.filter(any -> !held && seen.snapshot().stage() == FlowPhase.PENDING);
+        Optional<String> open =
+                commit.filter(any -> !held && seen.snapshot().change().phase() == FlowPhase.PENDING);
         open.flatMap(it -> PullRequestBranch.first(context, operator, it)).ifPresent(moves::add);
         Optional<Instant> started = plan && open.isPresent() ? planEarly(seen) : Optional.empty();
         Outcome pushed = pushes.push(context, moves);
@@ -259,13 +266,13 @@ final class ControllerPerformer {
     }
 
     private Outcome beginPlanning(Step.BeginPlanning begin, ControllerObservation seen) {
-        if (begin.round() > seen.snapshot().round()) {
+        if (begin.round() > seen.snapshot().change().round()) {
             // Only an earlier round has runs to remove, and listing them takes time.
             runs.discard(context(seen).uid());
         }
         return Outcome.status(s -> {
             s.phase = Phase.Planning;
-            s.draft = begin.round() == seen.snapshot().round() ? s.draft : null;
+            s.draft = begin.round() == seen.snapshot().change().round() ? s.draft : null;
             s.round = begin.round();
             if (s.line != null) {
                 // Or each new plan could be outdated before its delay is checked again.
@@ -282,10 +289,10 @@ final class ControllerPerformer {
 
     private Outcome publish(ControllerObservation seen) {
         ChangeContext context = context(seen);
-        ChangeBranch.Standing standing = seen.branch().standing().orElseThrow();
-        String commit = seen.previewCommit().orElseThrow();
+        ChangeBranch.Standing branch = seen.verifiedBranch().orElseThrow();
+        String commit = seen.rendered().orElseThrow().previewCommit();
         List<RefMove> moves = new ArrayList<>(ChangeRefs.moveTo(context, Optional.of(commit), false));
-        ModuleStore.update(context, standing.changeCommit(), operator).ifPresent(moves::add);
+        ModuleStore.update(context, branch.changeCommit(), operator).ifPresent(moves::add);
         return pushes.push(context, moves);
     }
 

@@ -3,9 +3,9 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.BranchStatus;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.ChangeFacts;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.Flow;
@@ -28,6 +28,7 @@ import dev.holdpoint.reconcile.StatusOwner;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.commits.InlineBase;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import java.time.Clock;
@@ -101,14 +102,16 @@ final class ControllerRole implements Role {
 
     private boolean report(
             InfrastructureChange change, ControllerObservation seen, FlowDecision<Step> decision, Outcome outcome) {
-        ControllerSnapshot now = seen.snapshot();
+        ChangeFacts facts = seen.snapshot().change();
+        ApplyRun apply =
+                seen.snapshot() instanceof ControllerSnapshot.ApplyStarted it ? it.run() : new ApplyRun.NotStarted();
         // The step after JoinQueue reports the place in the queue.
         if (decision.step() instanceof Step.JoinQueue
-                || (outcome.edit().isEmpty() && StatusOwner.of(now.stage(), now.apply()) != StatusOwner.CONTROLLER)) {
+                || (outcome.edit().isEmpty() && StatusOwner.of(facts.phase(), apply) != StatusOwner.CONTROLLER)) {
             return false;
         }
         return reporter.report(change, outcome.after(decision), status -> {
-            if (InlineBase.isUnrecorded(change) && !now.stage().isEnd()) {
+            if (InlineBase.isUnrecorded(change) && !facts.phase().isEnd()) {
                 status.baseCommit = InlineBase.of(change)
                         .or(() -> seen.context().flatMap(it -> it.refs().at(it.baseRef())))
                         .orElse(null);
@@ -118,24 +121,24 @@ final class ControllerRole implements Role {
                 status.outdatedSince = null;
             }
             branch(status, change, seen);
-            merged(status, seen);
-            if (!now.stage().isEnd()) {
-                boolean applying = !(now.apply() instanceof ApplyRun.NotStarted);
-                status.observed = (now.mode() == StackMode.OBSERVE && !applying) ? true : null;
+
+            if (!facts.phase().isEnd()) {
+                status.observed = (facts.observes() && apply instanceof ApplyRun.NotStarted) ? true : null;
             }
             status.queue = turns.status(change).orElse(null);
             status.obstacle = decision.obstacle().map(Phases::obstacle).orElse(null);
             if (decision.step() instanceof Step.StartPlan || decision.step() instanceof Step.AwaitPermission) {
-                status.permission = seen.gate()
+                status.permission = seen.planning()
+                        .orElseThrow()
+                        .gate()
                         .get()
                         .map(gate -> gate.status(Optional.ofNullable(status.permission), clock.instant()))
                         .orElse(null);
             }
             previousRound(status, change, decision);
             timings(status, seen, decision.step(), outcome);
-            if (isOver(seen.snapshot())) {
-                status.diff = null;
-                ChangeConditions.recorded(status, change.getMetadata().getGeneration(), clock.instant());
+            if (seen.snapshot() instanceof ControllerSnapshot.Ended ended) {
+                ended(status, seen.context().orElseThrow(), ended);
             }
             outcome.edit().ifPresent(edit -> edit.accept(status));
         });
@@ -144,35 +147,36 @@ final class ControllerRole implements Role {
     /** Other edits lose the change's place in the line, so that pushing cannot block a stack. */
     private void revision(ChangeStatus status, ControllerObservation seen) {
         boolean pushed = status.branch != null
-                && seen.branch()
-                        .standing()
+                && seen.verifiedBranch()
                         .flatMap(ChangeBranch.Standing::sourceCommit)
                         .filter(commit -> !commit.equals(status.branch.sourceCommit))
                         .isPresent();
-        if (pushed || (seen.snapshot().source() instanceof SourceStatus.Moved moved && !moved.byBase())) {
+        boolean edited = seen.round()
+                .filter(it -> it.branch().source() instanceof SourceStatus.Moved moved && !moved.byBase())
+                .isPresent();
+        if (pushed || edited) {
             status.line = null;
         }
-        if (pushed || (seen.snapshot().draft() == DraftState.MARKED_READY && status.revisedAt == null)) {
+        if (pushed || (seen.snapshot().change().draft() == DraftState.MARKED_READY && status.revisedAt == null)) {
             status.revisedAt = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
         }
     }
 
     /** The steps that end without a new phase. */
     private void timings(ChangeStatus status, ControllerObservation seen, Step step, Outcome outcome) {
+        Optional<Run> plan = seen.snapshot() instanceof ControllerSnapshot.Planning it
+                ? Optional.of(it.runs().plan())
+                : seen.snapshot() instanceof ControllerSnapshot.Preparing it ? it.plan() : Optional.empty();
         // The write after an early start is lost if the pull request's reconciler wrote first.
         if ((step instanceof Step.StartPlan && outcome.trouble().isEmpty())
-                || !(seen.snapshot().plan() instanceof Run.NotStarted)) {
+                || plan.filter(run -> !(run instanceof Run.NotStarted)).isPresent()) {
             ChangeStep.PREPARE.ended(status, clock.instant());
         }
-        if (seen.snapshot().plan() instanceof Run.Delivered) {
+        if (plan.filter(Run.Delivered.class::isInstance).isPresent()) {
             ChangeStep.PLAN.ended(status, clock.instant());
         }
-        if (seen.preview().isPresent()) {
+        if (seen.rendered().isPresent()) {
             ChangeStep.REVIEW.ended(status, clock.instant());
-        }
-        // A change of an earlier release has no timings, and gets none at its end.
-        if (seen.snapshot().stage() == FlowPhase.APPLIED && seen.snapshot().merged() && status.timings != null) {
-            ChangeStep.MERGE.ended(status, clock.instant());
         }
     }
 
@@ -181,35 +185,36 @@ final class ControllerRole implements Role {
             successions.predecessor(change).ifPresent(older -> PreviousRounds.supersedes(status, older));
         } else if (decision.step() instanceof Step.BeginPlanning(var round)
                 && round > status.round
-                && SnapshotBuilder.draft(change) == DraftState.NONE) {
+                && ChangeFactsObserver.draft(change) == DraftState.NONE) {
             PreviousRounds.roundEnds(status, decision.because());
         }
     }
 
-    /** From here on rule D8 lets the change be deleted: it is in the ledger, and its stack waits for it no more. */
-    private static void merged(ChangeStatus status, ControllerObservation seen) {
-        ControllerSnapshot now = seen.snapshot();
-        if (now.stage() == FlowPhase.APPLIED && now.merged() && now.recorded() && status.outcome != null) {
-            seen.context()
-                    .filter(context -> status.outcome.merged == null)
-                    .flatMap(OnBase::mergedAs)
-                    .ifPresent(commit -> status.outcome.merged = commit);
+    private void ended(ChangeStatus status, ChangeContext context, ControllerSnapshot.Ended seen) {
+        boolean merged = seen.change().phase() == FlowPhase.APPLIED && seen.merged();
+        // A change of an earlier release has no timings, and gets none at its end.
+        if (merged && status.timings != null) {
+            ChangeStep.MERGE.ended(status, clock.instant());
+        }
+        // With the merge commit in the status, rule D8 lets the change be deleted.
+        if (merged && seen.recorded() && status.outcome != null && status.outcome.merged == null) {
+            OnBase.mergedAs(context).ifPresent(commit -> status.outcome.merged = commit);
+        }
+        // The condition tells retention that nobody needs the change's plans any more.
+        if (seen.recorded() && !seen.applyPodRunning()) {
+            status.diff = null;
+            ChangeConditions.recorded(status, context.change().getMetadata().getGeneration(), clock.instant());
         }
     }
 
-    /** From here on nobody needs its plans: its end stands in the ledger, and no apply of it works any more. */
-    private static boolean isOver(ControllerSnapshot seen) {
-        return seen.stage().isEnd() && seen.recorded() && seen.apply() instanceof ApplyRun.NotStarted;
-    }
-
     private static void branch(ChangeStatus status, InfrastructureChange change, ControllerObservation seen) {
-        seen.branch().standing().ifPresent(standing -> {
+        seen.verifiedBranch().ifPresent(verified -> {
             BranchStatus branch = new BranchStatus();
             branch.name = RefNames.branch(ChangeIds.of(change));
-            branch.base = standing.base();
-            branch.changeCommit = standing.changeCommit();
-            branch.previewCommit = standing.head().equals(standing.changeCommit()) ? null : standing.head();
-            branch.sourceCommit = standing.sourceCommit().orElse(null);
+            branch.base = verified.base();
+            branch.changeCommit = verified.changeCommit();
+            branch.previewCommit = verified.head().equals(verified.changeCommit()) ? null : verified.head();
+            branch.sourceCommit = verified.sourceCommit().orElse(null);
             status.branch = branch;
             if (status.pullRequest == null || status.pullRequest.url == null) {
                 status.reviewAt = branch.name;
@@ -238,31 +243,36 @@ final class ControllerRole implements Role {
                     ? RequeueIntervals.RUNNING
                     : RequeueIntervals.AT_ONCE;
         }
-        return switch (seen.stage()) {
-            case PLANNING -> planning(seen);
-            case APPLYING -> RequeueIntervals.RUNNING;
-            case APPROVED ->
-                seen.apply() instanceof ApplyRun.NotStarted && seen.lane() instanceof QueuePosition.Busy busy
+        return switch (seen) {
+            case ControllerSnapshot.Planning it -> planning(it);
+            case ControllerSnapshot.Approved it ->
+                it.applyQueue() instanceof QueuePosition.Busy busy
                         ? WHILE_BUSY.getOrDefault(busy.cause().reason(), RequeueIntervals.QUEUED)
                         : RequeueIntervals.RUNNING;
-            // The entry that records it wakes it.
-            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
-                !seen.recorded()
-                        ? RequeueIntervals.IDLE
-                        : seen.cleaned() ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
-            case NEW, PENDING, OPEN -> RequeueIntervals.QUEUED;
-            case REFUSED, AWAITING_APPROVAL, REJECTED, REVIEWED, DRAFTED -> RequeueIntervals.IDLE;
+            case ControllerSnapshot.Ended it
+            when it.recorded() -> it.cleaned() ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
+            case ControllerSnapshot it -> interval(it.change().phase());
         };
     }
 
-    private static Duration planning(ControllerSnapshot seen) {
+    private static Duration interval(FlowPhase phase) {
+        return switch (phase) {
+            case NEW, PENDING, OPEN -> RequeueIntervals.QUEUED;
+            case PLANNING, APPROVED, APPLYING -> RequeueIntervals.RUNNING;
+            case REFUSED, AWAITING_APPROVAL, REJECTED, REVIEWED, DRAFTED -> RequeueIntervals.IDLE;
+            // The ledger entry that records the end wakes the change.
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED -> RequeueIntervals.IDLE;
+        };
+    }
+
+    private static Duration planning(ControllerSnapshot.Planning seen) {
         if (isBehind(seen)) {
             // An import that is refused, or starts to wait for a person, wakes no other change.
             return seen.stateImport() instanceof ImportStatus.Running
                     ? RequeueIntervals.QUEUED
                     : RequeueIntervals.BEHIND;
         }
-        if (seen.plan() instanceof Run.Resting || seen.render() instanceof Run.Resting) {
+        if (seen.runs().plan() instanceof Run.Resting || seen.runs().render() instanceof Run.Resting) {
             // Settings that are signed wake it.
             return RequeueIntervals.IDLE;
         }
@@ -270,16 +280,17 @@ final class ControllerRole implements Role {
     }
 
     /** Whether the plan waits for another apply of the stack, or for the import of its state. */
-    private static boolean isBehind(ControllerSnapshot seen) {
-        boolean none = seen.plan() instanceof Run.NotStarted || seen.plan() instanceof Run.Vanished;
+    private static boolean isBehind(ControllerSnapshot.Planning seen) {
+        boolean none =
+                seen.runs().plan() instanceof Run.NotStarted || seen.runs().plan() instanceof Run.Vanished;
         return none
-                && (seen.lane() instanceof QueuePosition.Busy
+                && (seen.stackQueue() instanceof QueuePosition.Busy
                         || !(seen.stateImport() instanceof ImportStatus.NotNeeded));
     }
 
     @Override
     public void trouble(InfrastructureChange change, String why, boolean administrator) {
-        FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
+        FlowPhase stage = ChangeFactsObserver.phase(change);
         if (stage != FlowPhase.NEW && StatusOwner.ofTrouble(stage) == StatusOwner.CONTROLLER) {
             reporter.trouble(change, why, administrator);
         }

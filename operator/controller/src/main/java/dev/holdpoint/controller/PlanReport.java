@@ -41,8 +41,9 @@ final class PlanReport {
     private PlanReport() {}
 
     static void write(ChangeStatus status, ControllerObservation seen) {
-        Preview preview = seen.preview().orElseThrow();
-        RoundSources sources = seen.sources().orElseThrow();
+        ControllerObservation.Rendered rendered = seen.rendered().orElseThrow();
+        Preview preview = rendered.preview();
+        RoundSources sources = rendered.sources();
         ApprovalStatement template = preview.template();
         PlanStatus plan = new PlanStatus();
         plan.round = template.round();
@@ -51,7 +52,7 @@ final class PlanReport {
         plan.review = template.pins().review().hex();
         plan.inputs = template.pins().inputs().hex();
         plan.settings = template.pins().settings().hex();
-        plan.head = seen.previewCommit().orElseThrow();
+        plan.head = rendered.previewCommit();
         effects(
                 plan,
                 status.plan,
@@ -77,7 +78,8 @@ final class PlanReport {
         plan.counts = counts(template.actions());
         plan.publishedAt = RoundDerivation.publishedAt(sources).toString();
         plan.expires = template.expires().toString();
-        if (!seen.snapshot().reported() && seen.snapshot().draft() != DraftState.DRAFT) {
+        if (!ChangeFactsObserver.isReported(seen.context().orElseThrow().change())
+                && seen.snapshot().change().draft() != DraftState.DRAFT) {
             PreviousRounds.compare(status, seen.context().orElseThrow(), preview);
         }
         status.plan = plan;
@@ -123,8 +125,7 @@ final class PlanReport {
         PullRequestSource pull = sources.change().getSpec().source.pullRequest;
         List<String> stacks = pull != null && pull.parent == null
                 ? List.of()
-                : seen.branch()
-                        .standing()
+                : seen.verifiedBranch()
                         .orElseThrow()
                         .shared()
                         .uncovered(seen.context().orElseThrow(), sources.plan());
@@ -134,12 +135,12 @@ final class PlanReport {
     }
 
     private static Boolean draft(ControllerObservation seen) {
-        return seen.snapshot().draft() == DraftState.DRAFT ? true : null;
+        return seen.snapshot().change().draft() == DraftState.DRAFT ? true : null;
     }
 
     /** A refusal: of a verdict with all its findings, or of what made no plan possible. */
     static void refuse(ChangeStatus status, ControllerObservation seen, List<Objection> reasons) {
-        if (reasons.isEmpty() && seen.preview().isPresent()) {
+        if (reasons.isEmpty() && seen.rendered().isPresent()) {
             write(status, seen);
             status.approvals = null;
             return;
@@ -194,7 +195,7 @@ final class PlanReport {
         ChangeContext context = seen.context().orElseThrow();
         Origin origin = new Origin(
                 context.change().getSpec().requester,
-                seen.branch().standing().orElseThrow().emails());
+                seen.verifiedBranch().orElseThrow().emails());
         return switch (context.settings().roster().barred(origin)) {
             case Parsed.Ok<Set<String>>(var people) -> people.stream().sorted().toList();
             // Observed before: such a change is refused and gets no plan.

@@ -90,8 +90,8 @@ final class PlanTurns {
     }
 
     /** Whether a change could start its plan now, because no apply of its stack is in the way. */
-    static boolean isStackFree(FlowPhase stage, QueuePosition lane) {
-        return (stage == FlowPhase.PENDING || stage == FlowPhase.PLANNING) && lane instanceof QueuePosition.Clear;
+    static boolean isStackFree(FlowPhase stage, QueuePosition stackQueue) {
+        return (stage == FlowPhase.PENDING || stage == FlowPhase.PLANNING) && stackQueue instanceof QueuePosition.Clear;
     }
 
     /** The change's place in the queue. Reading it moves no entry. */
@@ -133,13 +133,15 @@ final class PlanTurns {
     synchronized void stepped(InfrastructureChange change, ControllerSnapshot seen, Step step, Outcome outcome) {
         restore();
         Optional<Slot> own = find(change);
+        FlowPhase phase = seen.change().phase();
         switch (QueueNeed.of(seen, step)) {
             case JOIN -> {
                 boolean approved = hasApproval(change.getStatus())
                         || own.filter(slot -> slot.entry.approvedBefore()).isPresent();
                 slots.put(uid(change), new Slot(change, now(), approved, new QueueEntry.InLine()));
             }
-            case ENTER -> enter(change, isStackFree(seen.stage(), seen.lane()));
+            case ENTER ->
+                enter(change, seen instanceof ControllerSnapshot.Unplanned it && isStackFree(phase, it.stackQueue()));
             case KEEP ->
                 own.ifPresent(slot -> count(
                         slot,
@@ -148,7 +150,7 @@ final class PlanTurns {
                                 : PlanQueue.LONGEST_TURN));
             case AFTER_APPLY -> own.ifPresent(slot -> slot.move(new QueueEntry.AfterApply()));
             case LEAVE -> {
-                boolean applying = seen.stage() == FlowPhase.APPROVED || seen.stage() == FlowPhase.APPLYING;
+                boolean applying = phase == FlowPhase.APPROVED || phase == FlowPhase.APPLYING;
                 if (step instanceof Step.StartApply && outcome.trouble().isEmpty()) {
                     slots.put(
                             uid(change),

@@ -7,8 +7,6 @@ import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
-import dev.holdpoint.core.flow.ApplyRun;
-import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.LinePlace;
@@ -60,17 +58,13 @@ final class StackQueue {
         this.clock = clock;
     }
 
-    /** A place in the queue is found by reading all changes, so only an order without a Job gets one. */
-    QueuePosition position(ChangeContext context, FlowPhase stage, ApplyRun apply) {
-        if (stage == FlowPhase.APPROVED && apply instanceof ApplyRun.NotStarted) {
-            return lane(context);
-        }
-        return (apply instanceof ApplyRun.Starting ? afterWindow(context) : atWork(context))
-                .orElseGet(QueuePosition.Clear::new);
+    /** Whether an apply of the stack keeps a plan from starting. */
+    static QueuePosition forPlan(ChangeContext context) {
+        return atWork(context).orElseGet(QueuePosition.Clear::new);
     }
 
     /** Orders are applied in the order of their numbers; one that waits for humans has no number and blocks nobody. */
-    private QueuePosition lane(ChangeContext context) {
+    QueuePosition forApply(ChangeContext context) {
         StateView state = new StateView(context.state());
         Optional<QueuePosition> busy = atWork(context)
                 .or(() -> inFront(context))
@@ -90,7 +84,7 @@ final class StackQueue {
     }
 
     /** The pod of an order that was queued beyond its apply window would refuse it. */
-    private Optional<QueuePosition> afterWindow(ChangeContext context) {
+    Optional<QueuePosition> afterWindow(ChangeContext context) {
         List<PolicySpec> policies = context.settings().policySpecs();
         return Calendars.closed(policies, clock.instant())
                 .filter(any -> Calendars.closed(policies, clock.instant().minus(TO_MARK))

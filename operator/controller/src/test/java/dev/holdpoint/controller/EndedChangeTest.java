@@ -53,7 +53,7 @@ class EndedChangeTest {
         world.close();
     }
 
-    private ControllerSnapshot seen() {
+    private ControllerSnapshot.Ended seen() {
         ControllerDependencies parts = new ControllerDependencies(
                 world.branches(),
                 new RejectedPushes(world.branches()),
@@ -71,7 +71,7 @@ class EndedChangeTest {
                         (namespace, name) -> {},
                         world.ports().clock()),
                 world.shop.key("ada"));
-        return new ControllerObserver(
+        return (ControllerSnapshot.Ended) new ControllerObserver(
                         world.ports(),
                         parts,
                         new Changes(world.kube.client()),

@@ -57,7 +57,7 @@ class PlanningChangeTest {
         world.close();
     }
 
-    private ControllerSnapshot seen() {
+    private ControllerSnapshot.Planning seen() {
         ControllerDependencies parts = new ControllerDependencies(
                 world.branches(),
                 new RejectedPushes(world.branches()),
@@ -75,7 +75,7 @@ class PlanningChangeTest {
                         (namespace, name) -> {},
                         world.ports().clock()),
                 world.shop.key("ada"));
-        return new ControllerObserver(
+        return (ControllerSnapshot.Planning) new ControllerObserver(
                         world.ports(),
                         parts,
                         new Changes(world.kube.client()),
@@ -103,29 +103,29 @@ class PlanningChangeTest {
     @Test
     void a_plan_pod_without_a_node_is_queued_and_not_polled() {
         plan(Optional.of(new Runs.Unstarted("")));
-        ControllerSnapshot seen = seen();
-        assertThat(seen.plan()).isEqualTo(new Run.Queued(1, Shop.NOW, ""));
+        ControllerSnapshot.Planning seen = seen();
+        assertThat(seen.runs().plan()).isEqualTo(new Run.Queued(1, Shop.NOW, ""));
         assertThat(ControllerRole.again(seen, new Step.Wait(), Outcome.DONE)).isEqualTo(RequeueIntervals.RUNNING);
     }
 
     @Test
     void render_pods_of_others_are_counted_before_one_is_started_beside_a_plan() {
         plan(Optional.empty());
-        assertThat(seen().rendersBefore()).isEqualTo(9);
+        assertThat(seen().runs().rendersBefore().get()).isEqualTo(9);
     }
 
     @Test
     void edits_can_be_other_ones_only_where_a_branch_is_named() {
-        assertThat(seen().requested()).as("inline").isEqualTo(Requested.PROPOSAL);
+        assertThat(seen().change().requested()).as("inline").isEqualTo(Requested.PROPOSAL);
 
         GitSource pushed = new GitSource();
         change.getSpec().source.files = null;
         change.getSpec().source.git = pushed;
         pushed.ref = "refs/heads/agents/more";
-        assertThat(seen().requested()).as("a branch").isEqualTo(Requested.BRANCH);
+        assertThat(seen().change().requested()).as("a branch").isEqualTo(Requested.BRANCH);
 
         pushed.commit = "1".repeat(40);
-        assertThat(seen().requested()).as("one commit of it").isEqualTo(Requested.PROPOSAL);
+        assertThat(seen().change().requested()).as("one commit of it").isEqualTo(Requested.PROPOSAL);
     }
 
     @Test
@@ -133,16 +133,16 @@ class PlanningChangeTest {
         StateSource source = new StateSource();
         change.getSpec().source.files = null;
         change.getSpec().source.state = source;
-        assertThat(seen().requested().planAgain()).isEqualTo("run `holdpoint state import` again");
+        assertThat(seen().change().requested().planAgain()).isEqualTo("run `holdpoint state import` again");
 
         source.restore = new RestoreSource();
-        assertThat(seen().requested().revise()).isEqualTo("run `holdpoint state restore` again");
+        assertThat(seen().change().requested().revise()).isEqualTo("run `holdpoint state restore` again");
     }
 
     @Test
     void an_order_at_work_is_seen_before_a_plan_is_started() {
         world.state(status -> status.unmerged = 4L);
-        assertThat(seen().lane())
+        assertThat(seen().stackQueue())
                 .isEqualTo(new QueuePosition.Busy(
                         "order 4 is applied and not merged yet", WaitReason.OTHER_CHANGE.cause()));
     }

@@ -10,8 +10,6 @@ import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.core.approval.ApprovalStatement;
-import dev.holdpoint.core.flow.ApplyRun;
-import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -85,7 +83,7 @@ class StackQueueTest {
                         world.ports().stateStore(),
                         world.ports().clock(),
                         3)
-                .position(seen, FlowPhase.APPROVED, new ApplyRun.NotStarted());
+                .forApply(seen);
     }
 
     private void isBusy(String why, String blocker) {

@@ -9,34 +9,25 @@ final class DraftFlow {
     private DraftFlow() {}
 
     /** The same round continues with its stored plan, and gets a review that can be approved. */
-    static FlowDecision<Step> drafted(ControllerSnapshot seen) {
+    static FlowDecision<Step> drafted(ControllerSnapshot.Drafted seen) {
         return Flow.lost(seen).orElseGet(() -> {
-            if (seen.draft() == DraftState.DRAFT) {
-                return stays(seen, DRAFTED);
+            if (seen.change().draft() == DraftState.DRAFT) {
+                return stays(seen, DRAFTED, WaitReason.DRAFT);
             }
-            return isOutdated(seen)
-                    ? Flow.newRound(seen, READY, Actor.HOLDPOINT)
-                    : Flow.decision(new Step.BeginPlanning(seen.round()), READY, Actor.HOLDPOINT);
+            return Flow.outdated(seen)
+                    .orElse(Flow.decision(new Step.BeginPlanning(seen.change().round()), READY, Actor.HOLDPOINT));
         });
     }
 
     /** Nobody waits for a draft, so only new edits start a new round. */
-    static FlowDecision<Step> stays(ControllerSnapshot seen, String because) {
+    static FlowDecision<Step> stays(ControllerSnapshot.InRound seen, String because, WaitReason reason) {
         if (seen.source() instanceof SourceStatus.Moved moved && !moved.byBase()) {
-            return Flow.newRound(seen, because, Actor.REQUESTER);
+            return Flow.nextRound(seen, moved.why());
         }
-        return Flow.decision(
-                        new Step.Wait(),
-                        because
-                                + (isOutdated(seen)
-                                        ? ". Its plan is out of date, and is made again when the draft is revised or marked ready"
-                                        : ""),
-                        Actor.REQUESTER)
-                .on(seen.stage() == FlowPhase.DRAFTED ? WaitReason.DRAFT : WaitReason.REVISION);
-    }
-
-    private static boolean isOutdated(ControllerSnapshot seen) {
-        return seen.source() instanceof SourceStatus.Moved
-                || seen.basis().stale().isPresent();
+        String outdated = Flow.outdated(seen).isPresent()
+                ? ". Its plan is out of date, and is made again when the draft is revised or marked ready"
+                : "";
+        return Flow.decision(new Step.Wait(), because + outdated, Actor.REQUESTER)
+                .on(reason);
     }
 }

@@ -1,73 +1,89 @@
 package dev.holdpoint.core.flow;
 
 import java.time.Instant;
+import java.util.Optional;
 
 /** The controller's steps once a change has come to its end: merge what was applied, wait for the ledger, clean up. */
 final class EndFlow {
+    private static final String UNRECORDED = "; waiting for the attestor to record it";
+
     private EndFlow() {}
 
-    static FlowDecision<Step> applied(ControllerSnapshot seen, Instant now) {
-        if (seen.partial()) {
-            return ended(seen);
-        }
-        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return Flow.decision(new Step.Wait(), "applied, and cannot be merged: " + not.why(), Actor.PLATFORM)
+    static FlowDecision<Step> decide(ControllerSnapshot.Ended seen, Instant now) {
+        return isToBeMerged(seen.change()) && !seen.merged() ? merge(seen, now) : cleanUp(seen);
+    }
+
+    static FlowDecision<Step> unverified(ControllerSnapshot.Unverified seen) {
+        if (isToBeMerged(seen.change())) {
+            return Flow.decision(
+                            new Step.Wait(),
+                            "applied, and cannot be merged: " + seen.settings().why(),
+                            Actor.PLATFORM)
                     .on(WaitReason.SETTINGS);
         }
-        if (!seen.merged() && seen.predatesGap()) {
+        return ending(seen.change(), seen.failure(), new Step.Wait(), UNRECORDED, Actor.HOLDPOINT);
+    }
+
+    private static boolean isToBeMerged(ChangeFacts change) {
+        return change.phase() == FlowPhase.APPLIED && !change.partial();
+    }
+
+    private static FlowDecision<Step> merge(ControllerSnapshot.Ended seen, Instant now) {
+        if (seen.change().predatesGap()) {
             return new FlowDecision<>(
                     new Step.Wait(),
                     "applied, but not merged, because the ledger lost entries; propose its edits again",
                     Actor.REQUESTER);
         }
-        if (!seen.merged()) {
-            return seen.group()
-                    .get()
-                    .beforeMerge(now, seen.groupQueuedUntil())
-                    .map(hold -> hold.<Step>decision(new Step.AwaitGroup()))
-                    .orElseGet(() -> Flow.decision(new Step.Merge(), "applied; merging the edits", Actor.HOLDPOINT)
-                            .on(WaitReason.MERGE));
-        }
-        return ended(seen);
+        return seen.group()
+                .get()
+                .beforeMerge(now, seen.groupQueuedUntil())
+                .map(hold -> hold.<Step>decision(new Step.AwaitGroup()))
+                .orElseGet(() -> Flow.decision(new Step.Merge(), "applied; merging the edits", Actor.HOLDPOINT)
+                        .on(WaitReason.MERGE));
     }
 
-    /** Votes and review live on in the ledger, so the branch goes only when the ledger has them. */
-    static FlowDecision<Step> ended(ControllerSnapshot seen) {
+    /** The branch is deleted only after the ledger has the approvals and the review. */
+    private static FlowDecision<Step> cleanUp(ControllerSnapshot.Ended seen) {
         if (!seen.recorded()) {
-            return tidying(seen, new Step.Wait(), "; waiting for the attestor to record it", Actor.HOLDPOINT);
+            return tidying(seen, new Step.Wait(), UNRECORDED, Actor.HOLDPOINT);
         }
         if (seen.cleaned()) {
             return tidying(seen, new Step.Wait(), "", Actor.NOBODY);
         }
-        if (seen.apply() instanceof ApplyRun.Started) {
+        if (seen.applyPodRunning()) {
             return tidying(seen, new Step.Wait(), "; waiting for its apply pod to exit", Actor.NOBODY);
         }
         // Deleting the branch closes the pull request, which can then no longer be marked as merged.
         return seen.pullRequestOpen()
-                ? tidying(seen, new Step.AwaitPullRequest(), "", seen.partial() ? Actor.NOBODY : Actor.HOLDPOINT)
+                ? tidying(
+                        seen, new Step.AwaitPullRequest(), "", seen.change().partial() ? Actor.NOBODY : Actor.HOLDPOINT)
                 : tidying(seen, new Step.CleanUp(), "; deleting its branch and tags", Actor.NOBODY);
     }
 
-    /** A failed or split change keeps its outcome as the whole message during the cleanup. */
-    private static FlowDecision<Step> tidying(ControllerSnapshot seen, Step step, String progress, Actor next) {
-        return seen.stage() == FlowPhase.FAILED
-                ? new FlowDecision<>(step, end(seen), Actor.REQUESTER)
-                : new FlowDecision<>(step, seen.split().merged().orElse(end(seen) + progress), next);
+    /** A split change keeps its outcome as the whole message during the cleanup. */
+    private static FlowDecision<Step> tidying(ControllerSnapshot.Ended seen, Step step, String progress, Actor next) {
+        return seen.mergedByMembers()
+                .map(outcome -> Flow.decision(step, outcome, next))
+                .orElseGet(() -> ending(seen.change(), seen.failure(), step, progress, next));
     }
 
-    /** Why, in the words that stay: whoever looks a week later reads no log. */
-    private static String end(ControllerSnapshot seen) {
-        return switch (seen.stage()) {
-            case WITHDRAWN -> seen.withdrawal().map(why -> "withdrawn: " + why).orElse("withdrawn");
+    /** The message stays in the status for those who look a week later. A failed change shows only its outcome. */
+    private static FlowDecision<Step> ending(
+            ChangeFacts change, Optional<String> failure, Step step, String progress, Actor next) {
+        String end = switch (change.phase()) {
+            case WITHDRAWN ->
+                change.withdrawal().map(why -> "withdrawn: " + why).orElse("withdrawn");
             case SUPERSEDED ->
-                seen.supersededBy().map(other -> "superseded by " + other).orElse("superseded");
-            case EXPIRED -> Flow.expired(seen);
+                change.supersededBy().map(other -> "superseded by " + other).orElse("superseded");
+            case EXPIRED -> expired(change);
             case MERGED -> ObserveFlow.MERGED;
             case APPLIED ->
-                seen.partial() ? "applied as a repair; edits are merged only after a full plan" : "applied and merged";
+                change.partial()
+                        ? "applied as a repair; edits are merged only after a full plan"
+                        : "applied and merged";
             case FAILED ->
-                seen.failure()
-                        .orElse("the apply run failed; " + seen.requested().planAgain());
+                failure.orElse("the apply run failed; " + change.requested().planAgain());
             case NEW,
                     PENDING,
                     OPEN,
@@ -80,5 +96,19 @@ final class EndFlow {
                     REVIEWED,
                     DRAFTED -> "ended";
         };
+        return change.phase() == FlowPhase.FAILED
+                ? Flow.decision(step, end, Actor.REQUESTER)
+                : Flow.decision(step, end + progress, next);
+    }
+
+    static String expired(ChangeFacts change) {
+        if (change.predatesGap()) {
+            return "expired: the ledger lost entries, which ends all earlier changes; "
+                    + change.requested().planAgain();
+        }
+        if (change.draft() == DraftState.DRAFT) {
+            return DraftFlow.EXPIRED;
+        }
+        return change.observes() ? ObserveFlow.EXPIRED : "expired: it was not approved and applied in time";
     }
 }

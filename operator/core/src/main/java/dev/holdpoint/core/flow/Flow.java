@@ -1,10 +1,26 @@
 package dev.holdpoint.core.flow;
 
-import dev.holdpoint.core.apply.StackMode;
+import dev.holdpoint.core.flow.ControllerSnapshot.ApplyStarted;
+import dev.holdpoint.core.flow.ControllerSnapshot.Applying;
+import dev.holdpoint.core.flow.ControllerSnapshot.Approved;
+import dev.holdpoint.core.flow.ControllerSnapshot.Arrived;
+import dev.holdpoint.core.flow.ControllerSnapshot.AwaitingApproval;
+import dev.holdpoint.core.flow.ControllerSnapshot.Drafted;
+import dev.holdpoint.core.flow.ControllerSnapshot.Ended;
+import dev.holdpoint.core.flow.ControllerSnapshot.InRound;
+import dev.holdpoint.core.flow.ControllerSnapshot.Planning;
+import dev.holdpoint.core.flow.ControllerSnapshot.PredatesGap;
+import dev.holdpoint.core.flow.ControllerSnapshot.Preparing;
+import dev.holdpoint.core.flow.ControllerSnapshot.Queued;
+import dev.holdpoint.core.flow.ControllerSnapshot.Refused;
+import dev.holdpoint.core.flow.ControllerSnapshot.Rejected;
+import dev.holdpoint.core.flow.ControllerSnapshot.Reviewed;
+import dev.holdpoint.core.flow.ControllerSnapshot.Unplanned;
+import dev.holdpoint.core.flow.ControllerSnapshot.Unverified;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The controller's whole state machine. Pure: the same snapshot and instant give the same decision. What the attestor
@@ -20,90 +36,81 @@ public final class Flow {
      */
     public static final int MAX_WAITING_RENDERS = 8;
 
+    static final String BRANCH_DELETED = "the change's branch was deleted; creating it again";
+
     private Flow() {}
 
     /** Decides the one next step. */
-    public static FlowDecision<Step> decide(ControllerSnapshot seen, Instant now) {
-        return switch (seen.stage()) {
-            case NEW ->
-                switch (seen.turn()) {
-                    case QueueTurn.Outside outside -> joinQueue();
-                    case QueueTurn.Waiting waiting ->
-                        decision(new Step.Accept(), waiting.message(), Actor.HOLDPOINT)
-                                .on(WaitReason.PLAN_QUEUE);
-                    case QueueTurn.Granted granted -> decision(new Step.Accept(), "accepted", Actor.HOLDPOINT);
-                };
-            case PENDING -> early(seen, now, Flow::pending);
-            case OPEN -> early(seen, now, Flow::open);
-            case PLANNING ->
+    public static FlowDecision<Step> decide(ControllerSnapshot snapshot, Instant now) {
+        return switch (snapshot) {
+            case Arrived seen -> arrived(seen.turn());
+            case Queued seen -> unlessEnding(seen, now, () -> inQueue(new Step.AwaitTurn(), seen.turn()));
+            case Unverified seen ->
+                seen.change().phase().isEnd()
+                        ? EndFlow.unverified(seen)
+                        : unlessEnding(seen, now, () -> awaitSettings(seen.settings()));
+            case PredatesGap seen -> endedByPerson(seen.change()).orElseGet(() -> expire(seen.change()));
+            case Preparing seen -> unlessEnding(seen, now, () -> inTurn(seen, preparing(seen)));
+            case Planning seen ->
                 seen.split()
                         .merged()
-                        .map(outcome -> decision(new Step.End(FlowPhase.SUPERSEDED), outcome, Actor.NOBODY))
-                        .orElseGet(() -> early(seen, now, PlanningFlow::decide));
-            case REFUSED -> early(seen, now, it -> refused(it, now));
-            case AWAITING_APPROVAL -> early(seen, now, it -> awaiting(it, now));
-            case REVIEWED -> early(seen, now, ObserveFlow::reviewed);
-            case DRAFTED -> early(seen, now, DraftFlow::drafted);
-            case REJECTED -> early(seen, now, it -> rejected(it, now));
-            case APPROVED -> early(seen, now, Flow::approved);
-            case APPLYING -> decision(new Step.Wait(), "the apply run holds the lock", Actor.HOLDPOINT);
-            case APPLIED -> EndFlow.applied(seen, now);
-            case FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED -> EndFlow.ended(seen);
+                        .map(outcome -> end(FlowPhase.SUPERSEDED, outcome))
+                        .orElseGet(() -> unlessEnding(seen, now, () -> inTurn(seen, PlanningFlow.decide(seen))));
+            case Refused seen -> unlessEnding(seen, now, () -> refused(seen, now));
+            case Drafted seen -> unlessEnding(seen, now, () -> DraftFlow.drafted(seen));
+            case Reviewed seen -> unlessEnding(seen, now, () -> ObserveFlow.reviewed(seen));
+            case AwaitingApproval seen -> unlessEnding(seen, now, () -> awaiting(seen, now));
+            case Rejected seen -> unlessEnding(seen, now, () -> rejected(seen, now));
+            case Approved seen -> unlessEnding(seen, now, () -> approved(seen));
+            case ApplyStarted seen -> applyStarted(seen);
+            case Applying seen -> waitFor("the apply run holds the lock");
+            case Ended seen -> EndFlow.decide(seen, now);
         };
     }
 
-    /**
-     * Withdrawal, supersession, expiry and settings that are not in force come before everything else, as long as no
-     * run has the order. The run of an order stops by itself when it sees a withdrawal before its engine starts; when it
-     * is gone and never claimed the order, the change is withdrawn after all.
-     */
-    private static FlowDecision<Step> early(
-            ControllerSnapshot seen, Instant now, Function<ControllerSnapshot, FlowDecision<Step>> otherwise) {
-        boolean started = !(seen.apply() instanceof ApplyRun.NotStarted);
-        if (seen.mode() == StackMode.OBSERVE && seen.merged() && !started) {
-            return decision(new Step.End(FlowPhase.MERGED), ObserveFlow.MERGED, Actor.NOBODY);
-        }
-        if (seen.withdrawal().isPresent() && (!started || isGoneUnclaimed(seen.apply()))) {
-            return decision(
-                    new Step.End(FlowPhase.WITHDRAWN),
-                    "withdrawn: " + seen.withdrawal().get(),
-                    Actor.NOBODY);
-        }
-        if (started) {
-            return otherwise.apply(seen);
-        }
-        if (seen.supersededBy().isPresent()) {
-            return decision(
-                    new Step.End(FlowPhase.SUPERSEDED),
-                    "superseded by " + seen.supersededBy().get(),
-                    Actor.NOBODY);
-        }
-        if (seen.predatesGap()
-                || seen.expires().filter(end -> !now.isBefore(end)).isPresent()) {
-            return decision(new Step.End(FlowPhase.EXPIRED), expired(seen), Actor.NOBODY);
-        }
-        return switch (seen.settings()) {
-            case SettingsStanding.InForce in -> inTurn(seen, otherwise.apply(seen));
-            case SettingsStanding.NotInForce not ->
-                decision(new Step.Wait(), not.why(), not.next()).on(WaitReason.SETTINGS);
-        };
+    /** Until an apply run exists, the team's merge, a withdrawal, a newer change and expiry come before all other steps. */
+    private static FlowDecision<Step> unlessEnding(
+            ControllerSnapshot seen, Instant now, Supplier<FlowDecision<Step>> otherwise) {
+        ChangeFacts change = seen.change();
+        return endedByPerson(change)
+                .or(() -> change.expires().filter(end -> !now.isBefore(end)).map(end -> expire(change)))
+                .orElseGet(otherwise);
     }
 
-    static String expired(ControllerSnapshot seen) {
-        if (seen.predatesGap()) {
-            return "expired: the ledger lost entries, which ends all earlier changes; "
-                    + seen.requested().planAgain();
+    private static Optional<FlowDecision<Step>> endedByPerson(ChangeFacts change) {
+        if (change.observes() && change.mergedByTeam()) {
+            return Optional.of(end(FlowPhase.MERGED, ObserveFlow.MERGED));
         }
-        if (seen.draft() == DraftState.DRAFT) {
-            return DraftFlow.EXPIRED;
-        }
-        return seen.mode() == StackMode.OBSERVE
-                ? ObserveFlow.EXPIRED
-                : "expired: it was not approved and applied in time";
+        return withdraw(change)
+                .or(() -> change.supersededBy().map(newer -> end(FlowPhase.SUPERSEDED, "superseded by " + newer)));
+    }
+
+    private static Optional<FlowDecision<Step>> withdraw(ChangeFacts change) {
+        return change.withdrawal().map(why -> end(FlowPhase.WITHDRAWN, "withdrawn: " + why));
+    }
+
+    private static FlowDecision<Step> expire(ChangeFacts change) {
+        return end(FlowPhase.EXPIRED, EndFlow.expired(change));
+    }
+
+    private static FlowDecision<Step> end(FlowPhase phase, String because) {
+        return decision(new Step.End(phase), because, Actor.NOBODY);
+    }
+
+    private static FlowDecision<Step> awaitSettings(SettingsStanding.NotInForce settings) {
+        return decision(new Step.Wait(), settings.why(), settings.next()).on(WaitReason.SETTINGS);
+    }
+
+    private static FlowDecision<Step> arrived(QueueTurn turn) {
+        return switch (turn) {
+            case QueueTurn.Outside outside -> joinQueue();
+            case QueueTurn.Waiting waiting -> inQueue(new Step.Accept(), waiting);
+            case QueueTurn.Granted granted -> decision(new Step.Accept(), "accepted", Actor.HOLDPOINT);
+        };
     }
 
     /** Scans, pushes, the pull request and every run follow from these steps, so only they wait for a turn. */
-    private static FlowDecision<Step> inTurn(ControllerSnapshot seen, FlowDecision<Step> decision) {
+    private static FlowDecision<Step> inTurn(Unplanned seen, FlowDecision<Step> decision) {
         boolean costly = decision.step() instanceof Step.BuildBranch
                 || decision.step() instanceof Step.PlanAndBuildBranch
                 || decision.step() instanceof Step.StartPlan;
@@ -112,9 +119,7 @@ public final class Flow {
         }
         return switch (seen.turn()) {
             case QueueTurn.Outside outside -> joinQueue();
-            case QueueTurn.Waiting waiting ->
-                decision(new Step.AwaitTurn(), waiting.message(), Actor.HOLDPOINT)
-                        .on(WaitReason.PLAN_QUEUE);
+            case QueueTurn.Waiting waiting -> inQueue(new Step.AwaitTurn(), waiting);
             case QueueTurn.Granted granted -> decision;
         };
     }
@@ -123,179 +128,124 @@ public final class Flow {
         return decision(new Step.JoinQueue(), "joining the plan queue", Actor.HOLDPOINT);
     }
 
-    private static boolean isGoneUnclaimed(ApplyRun apply) {
-        return apply instanceof ApplyRun.Gone gone && gone.claim() == ApplyRun.Gone.Claim.NONE;
+    private static FlowDecision<Step> inQueue(Step step, QueueTurn.Waiting turn) {
+        return decision(step, turn.message(), Actor.HOLDPOINT).on(WaitReason.PLAN_QUEUE);
     }
 
-    private static FlowDecision<Step> pending(ControllerSnapshot seen) {
+    private static FlowDecision<Step> preparing(Preparing seen) {
+        boolean pending = seen.change().phase() == FlowPhase.PENDING;
         return switch (seen.source()) {
-            case SourceStatus.Unbuilt unbuilt ->
+            case SourceStatus.Unbuilt unbuilt
+            when pending ->
                 decision(
-                        PlanningFlow.isFreeToPlan(seen) ? new Step.PlanAndBuildBranch() : new Step.BuildBranch(),
+                        isFreeToPlan(seen) ? new Step.PlanAndBuildBranch() : new Step.BuildBranch(),
                         "creating the change's branch",
                         Actor.HOLDPOINT);
+            case SourceStatus.Unbuilt unbuilt -> buildBranch(BRANCH_DELETED);
             case SourceStatus.Built built ->
-                decision(new Step.MarkOpen(), "the change's branch is ready", Actor.HOLDPOINT);
-            case SourceStatus.Moved moved -> decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT);
+                decision(
+                        pending
+                                ? new Step.MarkOpen()
+                                : new Step.BeginPlanning(seen.change().round()),
+                        "the change's branch is ready",
+                        Actor.HOLDPOINT);
+            case SourceStatus.Moved moved -> buildBranch(moved.why());
             case SourceStatus.Refused refused -> refuse(refused.findings());
         };
     }
 
-    private static FlowDecision<Step> open(ControllerSnapshot seen) {
-        return switch (seen.source()) {
-            case SourceStatus.Unbuilt unbuilt ->
-                decision(new Step.BuildBranch(), "the change's branch was deleted; creating it again", Actor.HOLDPOINT);
-            case SourceStatus.Moved moved -> decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT);
-            case SourceStatus.Built built ->
-                decision(new Step.BeginPlanning(seen.round()), "the change's branch is ready", Actor.HOLDPOINT);
-            case SourceStatus.Refused refused -> refuse(refused.findings());
-        };
+    /** Whether the round has no plan run yet, and waits neither for an apply nor for an import. */
+    private static boolean isFreeToPlan(Preparing seen) {
+        return seen.plan().filter(Run.NotStarted.class::isInstance).isPresent()
+                && seen.stackQueue() instanceof QueuePosition.Clear
+                && seen.stateImport().get() instanceof ImportStatus.NotNeeded;
     }
 
-    /** The attestor finds a refusal by the round that stands in the status, so no other begins before it is recorded. */
-    private static FlowDecision<Step> refused(ControllerSnapshot seen, Instant now) {
-        if (seen.unrecordedRefusal()) {
-            return decision(new Step.Wait(), "refused; waiting for the attestor to record it", Actor.HOLDPOINT);
+    /** The attestor finds a refusal by the round in the status, so no other round begins before it is recorded. */
+    private static FlowDecision<Step> refused(Refused seen, Instant now) {
+        if (!seen.recorded()) {
+            return waitFor("refused; waiting for the attestor to record it");
         }
-        if (seen.source() instanceof SourceStatus.Unbuilt) {
-            return decision(new Step.BeginPlanning(seen.round() + 1), "the edits have changed", Actor.HOLDPOINT);
+        if (seen.editsChanged() || seen.source() instanceof SourceStatus.Unbuilt) {
+            return nextRound(seen, "the edits have changed");
         }
-        String refused = "refused; " + seen.requested().revise() + ", or withdraw";
-        return switch (seen.draft()) {
-            case DRAFT -> DraftFlow.stays(seen, refused);
+        String refused = "refused; " + seen.change().requested().revise() + ", or withdraw";
+        return switch (seen.change().draft()) {
+            case DRAFT -> DraftFlow.stays(seen, refused, WaitReason.REVISION);
             // The draft's findings may lack their details, and the ledger has closed its round.
-            case MARKED_READY -> decision(new Step.BeginPlanning(seen.round() + 1), DraftFlow.READY, Actor.HOLDPOINT);
+            case MARKED_READY -> nextRound(seen, DraftFlow.READY);
             case NONE ->
-                seen.mode() == StackMode.OBSERVE
+                seen.change().observes()
                         ? ObserveFlow.stays(seen, ObserveFlow.REFUSED, Actor.REQUESTER)
-                        : afterLine(seen, now, refused, Actor.REQUESTER);
+                        : awaitRequester(seen, seen.replan(), now, refused, WaitReason.REVISION);
         };
     }
 
-    private static FlowDecision<Step> awaiting(ControllerSnapshot seen, Instant now) {
-        return seen.mode() == StackMode.OBSERVE
-                ? ObserveFlow.replan(seen)
-                : lost(seen).orElseGet(() -> afterLine(seen, now, "waiting for approvals", Actor.APPROVERS));
+    private static FlowDecision<Step> awaiting(AwaitingApproval seen, Instant now) {
+        if (seen.change().observes()) {
+            return ObserveFlow.replan(seen);
+        }
+        ReplanTurn replan = seen.replan();
+        return lost(seen)
+                .orElseGet(() -> waitsForLine(seen, replan, now)
+                        ? decision(new Step.AwaitLine(), ReplanTurn.message(replan.inLine()), Actor.HOLDPOINT)
+                                .on(ReplanTurn.cause(replan.inLine(), replan.ahead()))
+                        : waitUnlessOutdated(seen, "waiting for approvals", Actor.APPROVERS));
     }
 
-    /**
-     * What people voted on is not there any more: our branch went, or what the agent pushed did, and nobody could merge it.
-     * The next round makes it again, or refuses it with what to do.
-     */
-    static Optional<FlowDecision<Step>> lost(ControllerSnapshot seen) {
+    private static FlowDecision<Step> rejected(Rejected seen, Instant now) {
+        return seen.change().observes()
+                ? ObserveFlow.replan(seen)
+                : awaitRequester(seen, seen.replan(), now, "rejected by a reviewer", WaitReason.REJECTION);
+    }
+
+    private static FlowDecision<Step> awaitRequester(
+            InRound seen, ReplanTurn replan, Instant now, String because, WaitReason reason) {
+        return waitsForLine(seen, replan, now)
+                ? decision(new Step.AwaitLine(), because + "; " + ReplanTurn.message(replan.inLine()), Actor.REQUESTER)
+                        .on(reason)
+                : waitUnlessOutdated(seen, because, Actor.REQUESTER);
+    }
+
+    /** The next apply would outdate a new plan of the same edits again, so that plan waits for its turn. */
+    private static boolean waitsForLine(InRound seen, ReplanTurn replan, Instant now) {
+        boolean outdated = seen.source() instanceof SourceStatus.Moved moved
+                ? moved.byBase()
+                : seen.basis().stale().isPresent();
+        return outdated && !replan.hasCome(now);
+    }
+
+    /** If the reviewed commit is gone, nobody could merge it. The next round builds it again, or refuses the edits. */
+    static Optional<FlowDecision<Step>> lost(InRound seen) {
         Optional<String> why = switch (seen.source()) {
-            case SourceStatus.Unbuilt unbuilt -> Optional.of("the change's branch was deleted; creating it again");
+            case SourceStatus.Unbuilt unbuilt -> Optional.of(BRANCH_DELETED);
             case SourceStatus.Refused refused ->
                 refused.findings().stream().map(Objection::toString).findFirst();
             case SourceStatus.Built built -> Optional.empty();
             case SourceStatus.Moved moved -> Optional.empty();
         };
-        return why.map(it -> decision(new Step.BeginPlanning(seen.round() + 1), it, Actor.HOLDPOINT));
+        return why.map(it -> nextRound(seen, it));
     }
 
-    private static FlowDecision<Step> rejected(ControllerSnapshot seen, Instant now) {
-        return seen.mode() == StackMode.OBSERVE
+    /** A round ends when its edits, its inputs, its settings or its state change, and only then. */
+    static Optional<FlowDecision<Step>> outdated(InRound seen) {
+        return seen.source() instanceof SourceStatus.Moved moved
+                ? Optional.of(nextRound(seen, moved.why()))
+                : seen.basis().stale().map(why -> nextRound(seen, why));
+    }
+
+    static FlowDecision<Step> waitUnlessOutdated(InRound seen, String because, Actor next) {
+        return outdated(seen).orElseGet(() -> decision(new Step.Wait(), because, next));
+    }
+
+    private static FlowDecision<Step> approved(Approved seen) {
+        return seen.change().observes()
                 ? ObserveFlow.replan(seen)
-                : afterLine(seen, now, "rejected by a reviewer", Actor.REQUESTER);
+                : lost(seen).or(() -> outdated(seen)).orElseGet(() -> startApply(seen));
     }
 
-    /** The next apply would outdate a new plan of the same edits again, so that plan waits for its turn. */
-    private static FlowDecision<Step> afterLine(ControllerSnapshot seen, Instant now, String otherwise, Actor who) {
-        boolean outdated = seen.source() instanceof SourceStatus.Moved moved
-                ? moved.byBase()
-                : seen.basis().stale().isPresent();
-        if (!outdated || seen.replan().hasCome(now)) {
-            return newRound(seen, otherwise, who);
-        }
-        String message = ReplanTurn.message(seen.replan().inLine());
-        return who == Actor.REQUESTER
-                ? decision(new Step.AwaitLine(), otherwise + "; " + message, who)
-                        .on(seen.stage() == FlowPhase.REJECTED ? WaitReason.REJECTION : WaitReason.REVISION)
-                : decision(new Step.AwaitLine(), message, Actor.HOLDPOINT)
-                        .on(ReplanTurn.cause(
-                                seen.replan().inLine(), seen.replan().ahead()));
-    }
-
-    /** A round ends when its inputs, its settings or its state change, and only then. */
-    static FlowDecision<Step> newRound(ControllerSnapshot seen, String otherwise, Actor who) {
-        if (seen.source() instanceof SourceStatus.Moved moved) {
-            return decision(new Step.BeginPlanning(seen.round() + 1), moved.why(), Actor.HOLDPOINT);
-        }
-        if (seen.basis().stale().isPresent()) {
-            return decision(
-                    new Step.BeginPlanning(seen.round() + 1),
-                    seen.basis().stale().get(),
-                    Actor.HOLDPOINT);
-        }
-        return decision(new Step.Wait(), otherwise, who);
-    }
-
-    private static FlowDecision<Step> approved(ControllerSnapshot seen) {
-        return switch (seen.apply()) {
-            case ApplyRun.Starting starting -> starting(seen, starting);
-            case ApplyRun.Requeuing(var stage) -> requeue(stage);
-            case ApplyRun.Stuck stuck ->
-                decision(
-                        new Step.Wait(),
-                        "the apply pod did not start in time; waiting for the attestor to record the result",
-                        Actor.HOLDPOINT);
-            case ApplyRun.Started started ->
-                decision(new Step.Wait(), "the apply run is about to take the lock", Actor.HOLDPOINT);
-            case ApplyRun.Idle idle ->
-                decision(new Step.Wait(), "the apply pod has not taken the lock", Actor.HOLDPOINT);
-            case ApplyRun.Unreachable unreachable -> decision(new Step.Wait(), unreachable.why(), Actor.PLATFORM);
-            case ApplyRun.Overdue overdue ->
-                decision(
-                        new Step.Wait(),
-                        "the apply run is past its time limit and still has the state lock",
-                        Actor.HOLDPOINT);
-            case ApplyRun.Finished finished ->
-                decision(
-                        new Step.Wait(),
-                        "the apply run ended; waiting for the attestor to record the result",
-                        Actor.HOLDPOINT);
-            case ApplyRun.Leaving leaving ->
-                decision(
-                        new Step.Wait(),
-                        "the apply run ended; waiting for the attestor to record the result",
-                        Actor.HOLDPOINT);
-            case ApplyRun.Gone gone ->
-                decision(
-                        new Step.Wait(),
-                        "the apply run is gone; waiting for the attestor to record the result",
-                        Actor.HOLDPOINT);
-            case ApplyRun.NotStarted not -> seen.mode() == StackMode.OBSERVE ? ObserveFlow.replan(seen) : apply(seen);
-        };
-    }
-
-    /** A pod would fail if it started after its apply window. While it waits for room, another pod can take its place. */
-    private static FlowDecision<Step> starting(ControllerSnapshot seen, ApplyRun.Starting run) {
-        boolean closed =
-                seen.lane() instanceof QueuePosition.Busy busy && busy.cause().reason() == WaitReason.WINDOW;
-        return run.lacksRoom() && closed
-                ? requeue(ApplyRun.Requeuing.Stage.DUE)
-                : decision(new Step.Wait(), "starting the apply pod", Actor.HOLDPOINT);
-    }
-
-    private static FlowDecision<Step> requeue(ApplyRun.Requeuing.Stage stage) {
-        Step step = switch (stage) {
-            case DUE -> new Step.RequestRequeue();
-            case REQUESTED -> new Step.Wait();
-            case CONFIRMED -> new Step.RequeueApply();
-            case REMOVED -> new Step.EndRequeue();
-        };
-        return decision(step, OrderFlow.REQUEUED, Actor.HOLDPOINT);
-    }
-
-    private static FlowDecision<Step> apply(ControllerSnapshot seen) {
-        Optional<FlowDecision<Step>> lost = lost(seen);
-        if (lost.isPresent()) {
-            return lost.get();
-        }
-        if (seen.basis().stale().isPresent() || seen.source() instanceof SourceStatus.Moved) {
-            return newRound(seen, "", Actor.HOLDPOINT);
-        }
-        return switch (seen.lane()) {
+    private static FlowDecision<Step> startApply(Approved seen) {
+        return switch (seen.applyQueue()) {
             // Somebody may have closed the pull request to stop the apply.
             case QueuePosition.Clear clear
             when seen.pullRequestUnread() ->
@@ -308,6 +258,53 @@ public final class Flow {
                 decision(new Step.StartApply(), "approved; starting the apply run", Actor.HOLDPOINT);
             case QueuePosition.Busy busy -> busy.waiting("");
         };
+    }
+
+    /** A run stops by itself if it sees a withdrawal before its engine starts. The change is withdrawn once that run is gone. */
+    private static FlowDecision<Step> applyStarted(ApplyStarted seen) {
+        String recording = "; waiting for the attestor to record the result";
+        return switch (seen.run()) {
+            // A pod would fail if it started after its window. While it waits for room, another pod can take its place.
+            case ApplyRun.Starting run
+            when run.lacksRoom() && seen.windowClosed() -> requeue(ApplyRun.Requeuing.Stage.DUE);
+            case ApplyRun.Starting run -> waitFor("starting the apply pod");
+            case ApplyRun.Requeuing(var stage) -> requeue(stage);
+            case ApplyRun.Stuck run -> waitFor("the apply pod did not start in time" + recording);
+            case ApplyRun.Started run -> waitFor("the apply run is about to take the lock");
+            case ApplyRun.Idle run -> waitFor("the apply pod has not taken the lock");
+            case ApplyRun.Unreachable run -> decision(new Step.Wait(), run.why(), Actor.PLATFORM);
+            case ApplyRun.Overdue run -> waitFor("the apply run is past its time limit and still has the state lock");
+            case ApplyRun.Finished run -> waitFor("the apply run ended" + recording);
+            case ApplyRun.Leaving run -> waitFor("the apply run ended" + recording);
+            case ApplyRun.Gone run ->
+                withdraw(seen.change())
+                        .filter(any -> run.claim() == ApplyRun.Gone.Claim.NONE)
+                        .orElseGet(() -> waitFor("the apply run is gone" + recording));
+            case ApplyRun.NotStarted run -> throw new IllegalArgumentException("ApplyStarted needs a run");
+        };
+    }
+
+    private static FlowDecision<Step> requeue(ApplyRun.Requeuing.Stage stage) {
+        Step step = switch (stage) {
+            case DUE -> new Step.RequestRequeue();
+            case REQUESTED -> new Step.Wait();
+            case CONFIRMED -> new Step.RequeueApply();
+            case REMOVED -> new Step.EndRequeue();
+        };
+        return decision(step, OrderFlow.REQUEUED, Actor.HOLDPOINT);
+    }
+
+    static FlowDecision<Step> nextRound(InRound seen, String because) {
+        return decision(new Step.BeginPlanning(seen.change().round() + 1), because, Actor.HOLDPOINT);
+    }
+
+    static FlowDecision<Step> buildBranch(String because) {
+        return decision(new Step.BuildBranch(), because, Actor.HOLDPOINT);
+    }
+
+    /** Waits for Holdpoint itself. */
+    static FlowDecision<Step> waitFor(String because) {
+        return decision(new Step.Wait(), because, Actor.HOLDPOINT);
     }
 
     static FlowDecision<Step> refuse(List<Objection> findings) {

@@ -2,8 +2,6 @@ package dev.holdpoint.core.flow;
 
 import static dev.holdpoint.core.flow.Flow.decision;
 
-import dev.holdpoint.core.apply.StackMode;
-
 /** The part of {@link Flow} for a stack that observes: its reviews are advice, and the team merges and applies. */
 final class ObserveFlow {
     static final String REVIEWED =
@@ -14,10 +12,9 @@ final class ObserveFlow {
 
     private ObserveFlow() {}
 
-    static FlowDecision<Step> reviewed(ControllerSnapshot seen) {
-        if (seen.mode() == StackMode.ENFORCE) {
-            return decision(
-                    new Step.BeginPlanning(seen.round() + 1), "the stack no longer only observes", Actor.HOLDPOINT);
+    static FlowDecision<Step> reviewed(ControllerSnapshot.Reviewed seen) {
+        if (!seen.change().observes()) {
+            return Flow.nextRound(seen, "the stack no longer only observes");
         }
         return Flow.lost(seen).orElseGet(() -> stays(seen, REVIEWED, Actor.NOBODY));
     }
@@ -26,16 +23,16 @@ final class ObserveFlow {
      * A merge reaches the base branch before the pipeline has applied it, so a plan made right then would show the effects of
      * another pull request. Only new edits or settings start a new round.
      */
-    static FlowDecision<Step> stays(ControllerSnapshot seen, String because, Actor next) {
+    static FlowDecision<Step> stays(ControllerSnapshot.InRound seen, String because, Actor next) {
         return seen.source() instanceof SourceStatus.Moved moved
                         && moved.byBase()
                         && seen.basis().stale().isEmpty()
                 ? decision(new Step.Wait(), because, next)
-                : Flow.newRound(seen, because, next);
+                : Flow.waitUnlessOutdated(seen, because, next);
     }
 
     /** Ends a round that asked for approvals before its stack began to observe. */
-    static FlowDecision<Step> replan(ControllerSnapshot seen) {
-        return decision(new Step.BeginPlanning(seen.round() + 1), "the stack only observes now", Actor.HOLDPOINT);
+    static FlowDecision<Step> replan(ControllerSnapshot.InRound seen) {
+        return Flow.nextRound(seen, "the stack only observes now");
     }
 }

@@ -2,12 +2,14 @@ package dev.holdpoint.core.flow;
 
 import static dev.holdpoint.core.flow.Flow.MAX_ATTEMPTS;
 import static dev.holdpoint.core.flow.Flow.MAX_WAITING_RENDERS;
+import static dev.holdpoint.core.flow.Flow.buildBranch;
 import static dev.holdpoint.core.flow.Flow.decision;
-import static dev.holdpoint.core.flow.Flow.newRound;
+import static dev.holdpoint.core.flow.Flow.nextRound;
 import static dev.holdpoint.core.flow.Flow.refuse;
+import static dev.holdpoint.core.flow.Flow.waitFor;
 
-import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.change.Requested;
+import dev.holdpoint.core.flow.ControllerSnapshot.Planning;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +21,7 @@ final class PlanningFlow {
 
     private PlanningFlow() {}
 
-    static FlowDecision<Step> decide(ControllerSnapshot seen) {
+    static FlowDecision<Step> decide(Planning seen) {
         Optional<Hold> members = seen.split().members().get();
         if (members.isPresent()) {
             return members.get().decision(new Step.FollowMembers());
@@ -29,52 +31,38 @@ final class PlanningFlow {
         }
         FlowDecision<Step> decision = alone(seen);
         // The comment shows either a round's review or the findings that left it without one.
-        return (seen.reported() || seen.draft() == DraftState.MARKED_READY)
+        return (seen.review().reported() || seen.change().draft() == DraftState.MARKED_READY)
                         && decision.step() instanceof Step.Refuse(var findings)
                         && !findings.isEmpty()
-                ? decision(new Step.BeginPlanning(seen.round() + 1), decision.because(), Actor.HOLDPOINT)
+                ? nextRound(seen, decision.because())
                 : decision;
     }
 
-    /** Whether the round has no plan run yet, and waits neither for an apply nor for an import. */
-    static boolean isFreeToPlan(ControllerSnapshot seen) {
-        return seen.plan() instanceof Run.NotStarted
-                && seen.lane() instanceof QueuePosition.Clear
-                && seen.stateImport() instanceof ImportStatus.NotNeeded;
-    }
-
     /** The affected stacks are unknown until the branch has the current edits. */
-    private static boolean rebuildsBranch(ControllerSnapshot seen) {
-        return !seen.rejected()
+    private static boolean rebuildsBranch(Planning seen) {
+        return !seen.overruled()
                 && (seen.source() instanceof SourceStatus.Unbuilt
-                        || (seen.source() instanceof SourceStatus.Moved && seen.plan() instanceof Run.NotStarted));
+                        || (seen.source() instanceof SourceStatus.Moved
+                                && seen.runs().plan() instanceof Run.NotStarted));
     }
 
-    private static FlowDecision<Step> alone(ControllerSnapshot seen) {
-        if (seen.rejected()) {
-            return decision(
-                    new Step.BeginPlanning(seen.round() + 1),
-                    "the rejection was overruled; a new round begins",
-                    Actor.HOLDPOINT);
+    private static FlowDecision<Step> alone(Planning seen) {
+        if (seen.overruled()) {
+            return nextRound(seen, "the rejection was overruled; a new round begins");
         }
-        if (seen.source() instanceof SourceStatus.Refused refused) {
-            return refuse(refused.findings());
-        }
-        if (seen.source() instanceof SourceStatus.Moved moved) {
-            // What is being planned are the edits from before: what comes of it would be said of these.
-            return rebuildsBranch(seen)
-                    ? decision(new Step.BuildBranch(), moved.why(), Actor.HOLDPOINT)
-                    : newRound(seen, "", Actor.HOLDPOINT);
-        }
-        if (seen.source() instanceof SourceStatus.Unbuilt) {
-            return decision(
-                    new Step.BuildBranch(), "the change's branch was deleted; creating it again", Actor.HOLDPOINT);
-        }
-        if (seen.basis().stale().isPresent()) {
-            // Judged beside the state and the settings of now, an honest plan of those before looks forged.
-            return newRound(seen, "", Actor.HOLDPOINT);
-        }
-        return switch (seen.plan()) {
+        return switch (seen.source()) {
+            case SourceStatus.Refused refused -> refuse(refused.findings());
+            // A plan that has started is of the earlier edits, and must not be shown for these.
+            case SourceStatus.Moved(var why, var byBase) ->
+                rebuildsBranch(seen) ? buildBranch(why) : nextRound(seen, why);
+            case SourceStatus.Unbuilt unbuilt -> buildBranch(Flow.BRANCH_DELETED);
+            // Compared with a newer state or newer settings, an honest plan would look forged.
+            case SourceStatus.Built built -> Flow.outdated(seen).orElseGet(() -> planning(seen));
+        };
+    }
+
+    private static FlowDecision<Step> planning(Planning seen) {
+        return switch (seen.runs().plan()) {
             case Run.Delivered delivered -> rendering(seen);
             case Run.NotStarted not ->
                 behind(seen, decision(new Step.StartPlan(not.nextAttempt()), "starting the plan run", Actor.HOLDPOINT));
@@ -94,14 +82,13 @@ final class PlanningFlow {
      * What is being applied, or is applied and not in Git yet, is missing in this change's files: its plan would destroy it,
      * and be refused for that. Nobody could apply that plan anyway.
      */
-    private static FlowDecision<Step> behind(ControllerSnapshot seen, FlowDecision<Step> otherwise) {
-
-        return seen.lane() instanceof QueuePosition.Busy busy
+    private static FlowDecision<Step> behind(Planning seen, FlowDecision<Step> otherwise) {
+        return seen.stackQueue() instanceof QueuePosition.Busy busy
                 ? busy.waiting("planned as soon as the stack is free: ")
                 : afterImport(seen, otherwise);
     }
 
-    private static FlowDecision<Step> afterImport(ControllerSnapshot seen, FlowDecision<Step> plan) {
+    private static FlowDecision<Step> afterImport(Planning seen, FlowDecision<Step> plan) {
         return switch (seen.stateImport()) {
             case ImportStatus.NotNeeded none ->
                 seen.missingPermission()
@@ -139,20 +126,20 @@ final class PlanningFlow {
      * plans must not fill the place that others' renders need, so only few wait; the others start after their plan. Beside a
      * plan pod that has no node yet none starts: it would hold the room that the plan waits for.
      */
-    private static FlowDecision<Step> beside(ControllerSnapshot seen) {
-        boolean few = seen.rendersBefore() < MAX_WAITING_RENDERS;
-        return few && seen.render() instanceof Run.NotStarted not
+    private static FlowDecision<Step> beside(Planning seen) {
+        return seen.runs().render() instanceof Run.NotStarted not
+                        && seen.runs().rendersBefore().get() < MAX_WAITING_RENDERS
                 ? decision(new Step.StartRender(not.nextAttempt()), "the plan run is in progress", Actor.HOLDPOINT)
-                : decision(new Step.Wait(), "the plan run is in progress", Actor.HOLDPOINT);
+                : waitFor("the plan run is in progress");
     }
 
-    private static FlowDecision<Step> rendering(ControllerSnapshot seen) {
-        return switch (seen.render()) {
+    private static FlowDecision<Step> rendering(Planning seen) {
+        return switch (seen.runs().render()) {
             case Run.Delivered delivered -> previewing(seen);
             case Run.NotStarted not ->
                 decision(new Step.StartRender(not.nextAttempt()), "starting the render run", Actor.HOLDPOINT);
             case Run.Queued queued -> queued("the render run", WaitReason.RENDER_POD, queued);
-            case Run.Running running -> decision(new Step.Wait(), "the render run is in progress", Actor.HOLDPOINT);
+            case Run.Running running -> waitFor("the render run is in progress");
             case Run.Rejected rejected -> refuseWith(rejected.diagnostics(), corrected(seen));
             case Run.Vanished vanished ->
                 again(vanished, new Step.StartRender(vanished.attempt() + 1), "the render run");
@@ -173,50 +160,42 @@ final class PlanningFlow {
         return decision(new Step.Wait(), what + " cannot work: " + run.why(), Actor.PLATFORM);
     }
 
-    private static FlowDecision<Step> previewing(ControllerSnapshot seen) {
-        if (seen.judgement() instanceof Judgement.None) {
-            return decision(new Step.Wait(), "the plan has no verdict yet", Actor.HOLDPOINT);
-        }
-        // Its review would ask people for what nobody may give.
-        if (!seen.previewed() && !(seen.judgement() instanceof Judgement.HeldElsewhere)) {
-            // Publishing puts the shared edits on a branch, and another stack may not be allowed to run them.
-            List<String> unplanned = seen.unplannedMembers().get();
-            // The comment of a group waits for all of its plans, so it gains nothing from an early report.
-            boolean early = (seen.pullRequestOpen() || seen.pullRequestUnread())
-                    && !seen.reported()
-                    && seen.group().get().members().isEmpty();
-            return unplanned.isEmpty()
-                    ? decision(
-                            early ? new Step.ReportPlan() : new Step.PublishPreview(),
-                            "publishing the review",
-                            Actor.HOLDPOINT)
-                    : decision(
-                                    new Step.AwaitGroup(),
-                                    "planned; the review follows the plans of "
-                                            + (unplanned.size() > GroupFlow.MOST_NAMED
-                                                    ? "the other stacks"
-                                                    : String.join(", ", unplanned)),
-                                    Actor.HOLDPOINT)
-                            .on(WaitReason.GROUP);
-        }
-        return switch (seen.judgement()) {
-            case Judgement.None none -> decision(new Step.Wait(), "the plan has no verdict yet", Actor.HOLDPOINT);
+    private static FlowDecision<Step> previewing(Planning seen) {
+        boolean unpublished = !seen.review().published();
+        return switch (seen.review().judgement()) {
+            case Judgement.None none -> waitFor("the plan has no verdict yet");
+            // Its review is not published, because it would ask for approvals that nobody may give.
+            case Judgement.HeldElsewhere held -> refuse(held.findings());
+            case Judgement.Refused refused when unpublished -> publish(seen.review());
             case Judgement.Refused refused ->
                 decision(
                         new Step.Refuse(List.of()),
                         "refused by " + refused.findings() + (refused.findings() == 1 ? " rule" : " rules"),
                         Actor.REQUESTER);
-            case Judgement.HeldElsewhere held -> refuse(held.findings());
+            case Judgement.Asks asks when unpublished -> publish(seen.review());
             case Judgement.Asks asks
-            when seen.draft() == DraftState.DRAFT ->
+            when seen.change().draft() == DraftState.DRAFT ->
                 decision(new Step.MarkDrafted(), DraftFlow.DRAFTED, Actor.REQUESTER)
                         .on(WaitReason.DRAFT);
             case Judgement.Asks asks
-            when seen.mode() == StackMode.OBSERVE ->
-                decision(new Step.MarkReviewed(), ObserveFlow.REVIEWED, Actor.NOBODY);
+            when seen.change().observes() -> decision(new Step.MarkReviewed(), ObserveFlow.REVIEWED, Actor.NOBODY);
             case Judgement.Asks asks ->
                 decision(new Step.MarkAwaitingApproval(), "the plan is ready for review", Actor.APPROVERS);
         };
+    }
+
+    /** Publishing puts the shared edits on a branch, and another stack may not be allowed to run them. */
+    private static FlowDecision<Step> publish(ControllerSnapshot.Review review) {
+        List<String> unplanned = review.unplannedMembers().get();
+        if (unplanned.isEmpty()) {
+            // The comment of a group waits for all of its plans, so it gains nothing from an early report.
+            boolean early = review.hasPullRequest() && !review.reported() && !review.grouped();
+            Step step = early ? new Step.ReportPlan() : new Step.PublishPreview();
+            return decision(step, "publishing the review", Actor.HOLDPOINT);
+        }
+        String stacks = unplanned.size() > GroupFlow.MOST_NAMED ? "the other stacks" : String.join(", ", unplanned);
+        return decision(new Step.AwaitGroup(), "planned; the review follows the plans of " + stacks, Actor.HOLDPOINT)
+                .on(WaitReason.GROUP);
     }
 
     /**
@@ -231,21 +210,21 @@ final class PlanningFlow {
         return decision(next, what + " delivered nothing (" + run.why() + ") and is tried again", Actor.HOLDPOINT);
     }
 
-    private static String corrected(ControllerSnapshot seen) {
-        return seen.requested() == Requested.STATE_TAKE_IN
+    private static String corrected(Planning seen) {
+        return seen.change().requested() == Requested.STATE_TAKE_IN
                 ? TAKE_IN_WITHOUT_PLAN
-                : "Correct the configuration and " + seen.requested().revise() + ".";
+                : "Correct the configuration and " + seen.change().requested().revise() + ".";
     }
 
     /** The same edits, pushed once more, begin no round. */
-    private static String correctedOrLater(ControllerSnapshot seen) {
-        if (seen.requested() == Requested.STATE_TAKE_IN) {
+    private static String correctedOrLater(Planning seen) {
+        if (seen.change().requested() == Requested.STATE_TAKE_IN) {
             return TAKE_IN_WITHOUT_PLAN;
         }
         return "It was planned " + MAX_ATTEMPTS + " times. If the provider's API was unavailable, "
-                + seen.requested().planAgain()
+                + seen.change().requested().planAgain()
                 + ". If the error is in the configuration, correct it. If the provider can no longer read a resource, replace its block with a `removed` block that has `destroy = false`, and "
-                + seen.requested().planWithoutRefresh() + " (docs/changes/remove-move-and-repair.md).";
+                + seen.change().requested().planWithoutRefresh() + " (docs/changes/remove-move-and-repair.md).";
     }
 
     /** What the engine said, with what this requester can do about it. */

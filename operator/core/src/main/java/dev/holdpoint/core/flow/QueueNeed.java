@@ -1,5 +1,7 @@
 package dev.holdpoint.core.flow;
 
+import dev.holdpoint.core.flow.ControllerSnapshot.Planning;
+
 /** What a step means for its change's entry in the {@link PlanQueue}. A change has a turn only while Holdpoint works on it. */
 public enum QueueNeed {
     /** A new round joins the queue at its end. */
@@ -15,7 +17,7 @@ public enum QueueNeed {
 
     public static QueueNeed of(ControllerSnapshot seen, Step step) {
         return switch (step) {
-            case Step.BeginPlanning(var round) -> round > seen.round() ? JOIN : KEEP;
+            case Step.BeginPlanning(var round) -> round > seen.change().round() ? JOIN : KEEP;
             case Step.JoinQueue join -> ENTER;
             case Step.Accept accept -> KEEP;
             case Step.AwaitTurn wait -> KEEP;
@@ -27,7 +29,7 @@ public enum QueueNeed {
             case Step.StartPlan start -> KEEP;
             case Step.StartRender start -> KEEP;
             case Step.PublishPreview publish -> KEEP;
-            case Step.Wait wait -> waiting(seen);
+            case Step.Wait wait -> seen instanceof Planning planning ? waiting(planning) : LEAVE;
             case Step.MarkAwaitingApproval mark -> LEAVE;
             case Step.MarkReviewed mark -> LEAVE;
             case Step.MarkDrafted mark -> LEAVE;
@@ -49,15 +51,16 @@ public enum QueueNeed {
 
     /** Whether the round's pods have delivered. The change then only talks to Git and the forge, and its turn no longer counts. */
     public static boolean runsAreOver(ControllerSnapshot seen) {
-        return seen.plan() instanceof Run.Delivered && seen.render() instanceof Run.Delivered;
+        return seen instanceof Planning planning
+                && planning.runs().plan() instanceof Run.Delivered
+                && planning.runs().render() instanceof Run.Delivered;
     }
 
-    private static QueueNeed waiting(ControllerSnapshot seen) {
-        if (seen.stage() != FlowPhase.PLANNING || seen.settings() instanceof SettingsStanding.NotInForce) {
-            return LEAVE;
-        }
-        Run run = seen.plan() instanceof Run.Delivered ? seen.render() : seen.plan();
-        QueueNeed unstarted = seen.lane() instanceof QueuePosition.Busy ? AFTER_APPLY : LEAVE;
+    private static QueueNeed waiting(Planning seen) {
+        Run run = seen.runs().plan() instanceof Run.Delivered
+                ? seen.runs().render()
+                : seen.runs().plan();
+        QueueNeed unstarted = seen.stackQueue() instanceof QueuePosition.Busy ? AFTER_APPLY : LEAVE;
         return switch (run) {
             case Run.Queued queued -> KEEP;
             case Run.Running running -> KEEP;

@@ -16,10 +16,6 @@ public record ReplanTurn(
         boolean inLine, LazyFact<Optional<String>> ahead, Optional<Instant> outdatedSince, boolean requested) {
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
 
-    public static ReplanTurn atOnce() {
-        return new ReplanTurn(false, new LazyFact<>(Optional::empty), Optional.empty(), false);
-    }
-
     boolean hasCome(Instant now) {
         boolean overdue = !inLine
                 && outdatedSince

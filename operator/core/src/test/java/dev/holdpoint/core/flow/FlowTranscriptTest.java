@@ -6,6 +6,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -40,6 +41,14 @@ class FlowTranscriptTest {
                         () -> assertThat(show(AttestFlow.decide(Transcript.attestor(line.facts()))))
                                 .as("attestor.txt line %d, facts %s", line.number(), line.facts())
                                 .isEqualTo(line.expected())));
+    }
+
+    @Test
+    void edits_that_are_refused_with_other_findings_get_a_new_round() {
+        var facts = Map.of("stage", "REFUSED", "source", "refused:edit-outside-stack ci.yml", "edited", "yes");
+
+        assertThat(show(Flow.decide(Transcript.controller(facts), Transcript.now(facts))))
+                .isEqualTo("BeginPlanning[round=2] | the edits have changed | holdpoint");
     }
 
     @Test

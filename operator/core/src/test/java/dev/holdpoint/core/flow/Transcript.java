@@ -51,66 +51,133 @@ final class Transcript {
     }
 
     static ControllerSnapshot controller(Map<String, String> f) {
-        return new ControllerSnapshot(
+        ChangeFacts change = change(f);
+        FlowPhase phase = change.phase();
+        SourceStatus source = source(f.getOrDefault("source", "built"));
+        ApplyRun apply = apply(f.getOrDefault("apply", "none"));
+        Optional<String> failure = Optional.ofNullable(f.get("failure"));
+        if (settings(f) instanceof SettingsStanding.NotInForce settings) {
+            return new ControllerSnapshot.Unverified(change, settings, failure);
+        }
+        if (phase == FlowPhase.APPROVED && !(apply instanceof ApplyRun.NotStarted)) {
+            return new ControllerSnapshot.ApplyStarted(change, apply, "WINDOW".equals(f.get("cause")));
+        }
+        if (change.predatesGap() && !phase.isEnd()) {
+            return new ControllerSnapshot.PredatesGap(change);
+        }
+        return switch (phase) {
+            case NEW -> new ControllerSnapshot.Arrived(change, turn(f));
+            case PENDING, OPEN ->
+                turn(f) instanceof QueueTurn.Waiting waiting
+                        ? new ControllerSnapshot.Queued(change, waiting)
+                        : new ControllerSnapshot.Preparing(
+                                change,
+                                source,
+                                Optional.of(run(f.getOrDefault("plan", "none"))),
+                                position(f),
+                                new LazyFact<>(ImportStatus.NotNeeded::new),
+                                turn(f));
+            case PLANNING -> planning(f, change, source);
+            case REFUSED ->
+                new ControllerSnapshot.Refused(
+                        change, source, basis(f), replan(f), !"new".equals(f.get("refusal")), yes(f, "edited"));
+            case DRAFTED -> new ControllerSnapshot.Drafted(change, source, basis(f));
+            case REVIEWED -> new ControllerSnapshot.Reviewed(change, source, basis(f));
+            case AWAITING_APPROVAL -> new ControllerSnapshot.AwaitingApproval(change, source, basis(f), replan(f));
+            case REJECTED -> new ControllerSnapshot.Rejected(change, source, basis(f), replan(f));
+            case APPROVED ->
+                new ControllerSnapshot.Approved(change, source, basis(f), position(f), "unread".equals(f.get("pull")));
+            case APPLYING -> new ControllerSnapshot.Applying(change);
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
+                new ControllerSnapshot.Ended(
+                        change,
+                        failure,
+                        Optional.ofNullable(f.get("outcome")),
+                        yes(f, "merged"),
+                        yes(f, "recorded"),
+                        yes(f, "cleaned"),
+                        apply instanceof ApplyRun.Started,
+                        "open".equals(f.get("pull")),
+                        new LazyFact<>(() -> group(f)),
+                        new LazyFact<>(() -> expensive(f, "queued").map(Instant::parse)));
+        };
+    }
+
+    private static ChangeFacts change(Map<String, String> f) {
+        return new ChangeFacts(
                 FlowPhase.valueOf(f.getOrDefault("stage", "NEW")),
                 Integer.parseInt(f.getOrDefault("round", "1")),
-                Optional.ofNullable(f.get("withdrawal")),
-                Optional.ofNullable(f.get("superseded")),
-                Optional.ofNullable(f.get("failure")),
-                Optional.ofNullable(f.get("expires")).map(Instant::parse),
-                settings(f),
-                source(f.getOrDefault("source", "built")),
                 switch (f.getOrDefault("edits", "pushed")) {
                     case "fixed" -> Requested.PROPOSAL;
                     case "pull-request" -> Requested.PULL_REQUEST;
                     default -> Requested.BRANCH;
                 },
                 f.containsKey("partial"),
+                DraftState.valueOf(f.getOrDefault("draft", "NONE")),
+                mode(f),
+                Optional.ofNullable(f.get("withdrawal")),
+                Optional.ofNullable(f.get("superseded")),
+                Optional.ofNullable(f.get("expires")).map(Instant::parse),
+                yes(f, "gap"),
+                yes(f, "merged"));
+    }
+
+    private static ControllerSnapshot planning(Map<String, String> f, ChangeFacts change, SourceStatus source) {
+        return new ControllerSnapshot.Planning(
+                change,
+                source,
                 basis(f),
-                run(f.getOrDefault("plan", "none")),
-                run(f.getOrDefault("render", "none")),
-                Integer.parseInt(f.getOrDefault("before", "0")),
-                judgement(f.getOrDefault("judgement", "none")),
-                f.getOrDefault("previewed", "no").equals("yes"),
-                "yes".equals(f.get("reported")),
-                f.getOrDefault("lane", "clear").equals("clear")
-                        ? new QueuePosition.Clear()
-                        : new QueuePosition.Busy(
-                                f.get("lane"),
-                                WaitReason.valueOf(f.getOrDefault("cause", "OTHER_CHANGE"))
-                                        .cause()),
-                new ImportStatus.NotNeeded(),
-                apply(f.getOrDefault("apply", "none")),
-                f.getOrDefault("merged", "no").equals("yes"),
-                f.getOrDefault("cleaned", "no").equals("yes"),
-                f.getOrDefault("recorded", "no").equals("yes"),
-                f.getOrDefault("rejected", "no").equals("yes"),
-                f.getOrDefault("refusal", "recorded").equals("new"),
-                "unread".equals(f.get("pull")),
-                "open".equals(f.get("pull")),
+                yes(f, "rejected"),
                 new SplitView(
-                        "yes".equals(f.get("split")),
+                        yes(f, "split"),
                         Optional.ofNullable(f.get("outcome")),
                         new LazyFact<>(() -> expensive(f, "members")
                                 .map(why -> new Hold(why, Actor.APPROVERS, WaitReason.APPROVALS)))),
-                new LazyFact<>(() -> group(f)),
+                position(f),
+                new ImportStatus.NotNeeded(),
                 new LazyFact<>(() ->
                         expensive(f, "permission").map(why -> new Hold(why, Actor.APPROVERS, WaitReason.PERMISSION))),
-                new LazyFact<>(() -> expensive(f, "unplanned").stream().toList()),
-                switch (f.getOrDefault("position", "no")) {
-                    case "no" -> new QueueTurn.Granted();
-                    case "outside" -> new QueueTurn.Outside();
-                    default -> new QueueTurn.Waiting(Integer.parseInt(f.get("position")));
-                },
-                mode(f),
-                DraftState.valueOf(f.getOrDefault("draft", "NONE")),
-                "yes".equals(f.get("gap")),
-                new ReplanTurn(
-                        "yes".equals(f.get("placed")),
-                        new LazyFact<>(() -> expensive(f, "ahead")),
-                        Optional.ofNullable(f.get("outdated")).map(Instant::parse),
-                        "yes".equals(f.get("requested"))),
-                new LazyFact<>(() -> expensive(f, "queued").map(Instant::parse)));
+                turn(f),
+                new ControllerSnapshot.PlanRuns(
+                        run(f.getOrDefault("plan", "none")),
+                        run(f.getOrDefault("render", "none")),
+                        new LazyFact<>(() -> Integer.parseInt(f.getOrDefault("before", "0")))),
+                new ControllerSnapshot.Review(
+                        judgement(f.getOrDefault("judgement", "none")),
+                        yes(f, "previewed"),
+                        yes(f, "reported"),
+                        Set.of("open", "unread").contains(f.getOrDefault("pull", "none")),
+                        f.containsKey("group"),
+                        new LazyFact<>(() -> expensive(f, "unplanned").stream().toList())));
+    }
+
+    private static QueuePosition position(Map<String, String> f) {
+        return f.getOrDefault("lane", "clear").equals("clear")
+                ? new QueuePosition.Clear()
+                : new QueuePosition.Busy(
+                        f.get("lane"),
+                        WaitReason.valueOf(f.getOrDefault("cause", "OTHER_CHANGE"))
+                                .cause());
+    }
+
+    private static QueueTurn turn(Map<String, String> f) {
+        return switch (f.getOrDefault("position", "no")) {
+            case "no" -> new QueueTurn.Granted();
+            case "outside" -> new QueueTurn.Outside();
+            default -> new QueueTurn.Waiting(Integer.parseInt(f.get("position")));
+        };
+    }
+
+    private static ReplanTurn replan(Map<String, String> f) {
+        return new ReplanTurn(
+                yes(f, "placed"),
+                new LazyFact<>(() -> expensive(f, "ahead")),
+                Optional.ofNullable(f.get("outdated")).map(Instant::parse),
+                yes(f, "requested"));
+    }
+
+    private static boolean yes(Map<String, String> f, String name) {
+        return "yes".equals(f.get(name));
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {

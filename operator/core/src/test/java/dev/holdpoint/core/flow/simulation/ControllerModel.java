@@ -4,6 +4,9 @@ import static dev.holdpoint.core.flow.simulation.World.fact;
 
 import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.change.Requested;
+import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.ChangeFacts;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.FlowDecision;
@@ -12,12 +15,10 @@ import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.ImportStatus;
 import dev.holdpoint.core.flow.Judgement;
-import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.ReplanTurn;
 import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.SplitView;
 import dev.holdpoint.core.flow.Step;
@@ -37,6 +38,8 @@ import java.util.Optional;
 
 /** Observes and performs for the controller's flow and the merge. */
 record ControllerModel(World world, Change change) {
+    private static final ReplanTurn AT_ONCE = new ReplanTurn(false, fact(Optional.empty()), Optional.empty(), false);
+
     void reconcile() {
         FlowDecision<Step> decision = world.flows.controller.apply(snapshot(), world.now);
         boolean reports = switch (change.phase) {
@@ -51,48 +54,74 @@ record ControllerModel(World world, Change change) {
     }
 
     private ControllerSnapshot snapshot() {
-        Change.Round round = change.round;
-        return new ControllerSnapshot(
+        ChangeFacts facts = new ChangeFacts(
                 change.phase,
                 change.number,
+                change.source == 0 ? Requested.PROPOSAL : Requested.PULL_REQUEST,
+                change.partial,
+                DraftState.NONE,
+                StackMode.ENFORCE,
                 change.withdrawal.map(WithdrawalReason::text),
                 Optional.ofNullable(change.successor).map(it -> "change " + it.id),
                 Optional.empty(),
-                Optional.empty(),
-                new SettingsStanding.InForce(""),
-                change.built ? new SourceStatus.Built("") : new SourceStatus.Unbuilt(),
-                change.source == 0 ? Requested.PROPOSAL : Requested.PULL_REQUEST,
-                change.partial,
-                world.basis(change),
-                round.plan != null ? new Run.Delivered() : round.planning ? new Run.Running(1) : new Run.NotStarted(1),
-                round.rendered ? new Run.Delivered() : new Run.NotStarted(1),
-                0,
-                new Judgement.Asks(1, "Normal"),
-                round.previewed,
-                round.reported,
-                world.inFront(change)
-                        .<QueuePosition>map(
-                                it -> new QueuePosition.Busy("change " + it.id, WaitReason.OTHER_CHANGE.cause()))
-                        .orElseGet(QueuePosition.Clear::new),
-                new ImportStatus.NotNeeded(),
-                world.applyRun(change),
-                world.isMerged(change),
-                change.cleaned,
-                change.endRecorded && !change.equals(world.state(change).unmerged),
                 false,
-                false,
-                !change.numberRecorded,
-                change.updatesPull(),
-                new SplitView(false, Optional.empty(), fact(Optional.empty())),
-                fact(new GroupFlow(List.of())),
-                fact(Optional.empty()),
-                fact(List.of()),
-                change.queued ? new QueueTurn.Granted() : new QueueTurn.Outside(),
-                StackMode.ENFORCE,
-                DraftState.NONE,
-                false,
-                ReplanTurn.atOnce(),
-                new LazyFact<>(Optional::empty));
+                false);
+        Change.Round round = change.round;
+        SourceStatus source = change.built ? new SourceStatus.Built("") : new SourceStatus.Unbuilt();
+        Basis basis = world.basis(change);
+        Run plan =
+                round.plan != null ? new Run.Delivered() : round.planning ? new Run.Running(1) : new Run.NotStarted(1);
+        QueuePosition position = world.inFront(change)
+                .<QueuePosition>map(it -> new QueuePosition.Busy("change " + it.id, WaitReason.OTHER_CHANGE.cause()))
+                .orElseGet(QueuePosition.Clear::new);
+        QueueTurn turn = change.queued ? new QueueTurn.Granted() : new QueueTurn.Outside();
+        ApplyRun apply = world.applyRun(change);
+        return switch (change.phase) {
+            case NEW -> new ControllerSnapshot.Arrived(facts, turn);
+            case PENDING, OPEN ->
+                new ControllerSnapshot.Preparing(
+                        facts, source, Optional.of(plan), position, fact(new ImportStatus.NotNeeded()), turn);
+            case PLANNING ->
+                new ControllerSnapshot.Planning(
+                        facts,
+                        source,
+                        basis,
+                        false,
+                        new SplitView(false, Optional.empty(), fact(Optional.empty())),
+                        position,
+                        new ImportStatus.NotNeeded(),
+                        fact(Optional.empty()),
+                        turn,
+                        new ControllerSnapshot.PlanRuns(
+                                plan, round.rendered ? new Run.Delivered() : new Run.NotStarted(1), fact(0)),
+                        new ControllerSnapshot.Review(
+                                new Judgement.Asks(1, "Normal"),
+                                round.previewed,
+                                round.reported,
+                                !change.numberRecorded || change.updatesPull(),
+                                false,
+                                fact(List.of())));
+            case AWAITING_APPROVAL -> new ControllerSnapshot.AwaitingApproval(facts, source, basis, AT_ONCE);
+            case REJECTED -> new ControllerSnapshot.Rejected(facts, source, basis, AT_ONCE);
+            case APPROVED ->
+                apply instanceof ApplyRun.NotStarted
+                        ? new ControllerSnapshot.Approved(facts, source, basis, position, !change.numberRecorded)
+                        : new ControllerSnapshot.ApplyStarted(facts, apply, false);
+            case APPLYING -> new ControllerSnapshot.Applying(facts);
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
+                new ControllerSnapshot.Ended(
+                        facts,
+                        Optional.empty(),
+                        Optional.empty(),
+                        world.isMerged(change),
+                        change.endRecorded && !change.equals(world.state(change).unmerged),
+                        change.cleaned,
+                        apply instanceof ApplyRun.Started,
+                        change.updatesPull(),
+                        fact(new GroupFlow(List.of())),
+                        fact(Optional.empty()));
+            case REFUSED, DRAFTED, REVIEWED -> throw new IllegalStateException("not simulated: " + change.phase);
+        };
     }
 
     private Optional<Hold> perform(Step step) {

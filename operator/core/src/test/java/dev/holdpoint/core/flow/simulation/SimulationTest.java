@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.AttestFlow;
 import dev.holdpoint.core.flow.AttestStep;
+import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.Flow;
 import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.FlowPhase;
@@ -85,7 +86,9 @@ class SimulationTest {
 
     @Test
     void it_finds_a_merge_after_a_targeted_apply() {
-        flows.controller = (seen, now) -> seen.stage() == FlowPhase.APPLIED && !seen.merged()
+        flows.controller = (seen, now) -> seen instanceof ControllerSnapshot.Ended ended
+                        && seen.change().phase() == FlowPhase.APPLIED
+                        && !ended.merged()
                 ? new FlowDecision<>(new Step.Merge(), "merging", Actor.HOLDPOINT)
                 : Flow.decide(seen, now);
 
