@@ -18,15 +18,12 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.purpose
       name: Purpose
-      priority: 0
       type: string
     - jsonPath: .spec.target
       name: Target
-      priority: 0
       type: string
     - jsonPath: .status.message
       name: Message
-      priority: 0
       type: string
     name: v1alpha1
     schema:

@@ -18,15 +18,12 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.url
       name: URL
-      priority: 0
       type: string
     - jsonPath: .spec.baseBranch
       name: Base
-      priority: 0
       type: string
     - jsonPath: .status.inForce
       name: In force
-      priority: 0
       type: string
     name: v1alpha1
     schema:

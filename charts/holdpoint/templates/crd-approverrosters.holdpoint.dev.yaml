@@ -20,15 +20,12 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.profile
       name: Profile
-      priority: 0
       type: string
     - jsonPath: .status.inForce
       name: In force
-      priority: 0
       type: string
     - jsonPath: .status.message
       name: Message
-      priority: 0
       type: string
     name: v1alpha1
     schema:

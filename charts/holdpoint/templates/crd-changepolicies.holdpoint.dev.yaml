@@ -20,11 +20,9 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .status.inForce
       name: In force
-      priority: 0
       type: string
     - jsonPath: .status.message
       name: Message
-      priority: 0
       type: string
     name: v1alpha1
     schema:

@@ -20,15 +20,12 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.stack
       name: Stack
-      priority: 0
       type: string
     - jsonPath: .status.covered
       name: Covered
-      priority: 0
       type: string
     - jsonPath: .status.inForce
       name: In force
-      priority: 0
       type: string
     name: v1alpha1
     schema:

@@ -20,39 +20,30 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .status.stack
       name: Stack
-      priority: 0
       type: string
     - jsonPath: .status.reviewAt
       name: PR
-      priority: 0
       type: string
     - jsonPath: .status.summary
       name: Plan
-      priority: 0
       type: string
     - jsonPath: .status.tier
       name: Tier
-      priority: 0
       type: string
     - jsonPath: .status.approvals
       name: Approvals
-      priority: 0
       type: string
     - jsonPath: .status.phase
       name: Phase
-      priority: 0
       type: string
     - jsonPath: .status.nextActor
       name: Next actor
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     - jsonPath: .status.message
       name: Message
-      priority: 0
       type: string
     name: v1alpha1
     schema:

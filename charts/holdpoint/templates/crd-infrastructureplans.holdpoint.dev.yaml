@@ -20,19 +20,15 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.stack
       name: Stack
-      priority: 0
       type: string
     - jsonPath: .spec.change.name
       name: Change
-      priority: 0
       type: string
     - jsonPath: .spec.round
       name: Round
-      priority: 0
       type: integer
     - jsonPath: .spec.digest
       name: Digest
-      priority: 0
       type: string
     name: v1alpha1
     schema:

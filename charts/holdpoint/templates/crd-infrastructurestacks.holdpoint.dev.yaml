@@ -20,23 +20,18 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.repository
       name: Repository
-      priority: 0
       type: string
     - jsonPath: .spec.path
       name: Path
-      priority: 0
       type: string
     - jsonPath: .spec.stage
       name: Stage
-      priority: 0
       type: string
     - jsonPath: .status.inForce
       name: In force
-      priority: 0
       type: string
     - jsonPath: .status.message
       name: Message
-      priority: 0
       type: string
     name: v1alpha1
     schema:

@@ -18,11 +18,9 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.total
       name: Resources
-      priority: 0
       type: integer
     - jsonPath: .spec.serial
       name: Serial
-      priority: 0
       type: integer
     name: v1alpha1
     schema:

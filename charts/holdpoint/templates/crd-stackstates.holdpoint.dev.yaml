@@ -20,27 +20,21 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.stack
       name: Stack
-      priority: 0
       type: string
     - jsonPath: .status.current.serial
       name: Serial
-      priority: 0
       type: integer
     - jsonPath: .status.lock.holder
       name: Holder
-      priority: 0
       type: string
     - jsonPath: .status.fence
       name: Fence
-      priority: 0
       type: integer
     - jsonPath: .status.lastOrder
       name: Last order
-      priority: 0
       type: integer
     - jsonPath: .status.unmerged
       name: Unmerged
-      priority: 0
       type: integer
     name: v1alpha1
     schema:

@@ -119,6 +119,10 @@ final class CrdDocuments {
         if (ordered.size() != sorted.size()) {
             throw new IllegalStateException(kind + " has " + sorted.size() + " columns, ordered " + ordered.size());
         }
+        // The API server drops a priority of 0, and Argo CD would report the difference forever.
+        ordered.valueStream()
+                .filter(column -> column.path("priority").asInt() == 0)
+                .forEach(column -> ((ObjectNode) column).remove("priority"));
         if (!ordered.isEmpty()) {
             version.set("additionalPrinterColumns", ordered);
         }

@@ -44,6 +44,11 @@ class CrdsTest {
     }
 
     @Test
+    void no_column_has_the_priority_that_the_api_server_drops() throws IOException {
+        assertThat(CrdDocuments.generate(scratch).values()).noneMatch(text -> text.contains("priority: 0"));
+    }
+
+    @Test
     void every_string_and_list_is_bounded() throws IOException {
         List<String> unbounded = new ArrayList<>();
         for (var entry : CrdDocuments.generate(scratch).entrySet()) {
