@@ -18,6 +18,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -44,6 +45,7 @@ final class FakeForgeServer implements AutoCloseable {
     private final BiFunction<Request, Optional<Token>, Response> api;
     private final Map<String, Account> accounts = new ConcurrentHashMap<>();
     private final Map<String, Token> tokens = new ConcurrentHashMap<>();
+    private final Map<String, Instant> unknownUntil = new ConcurrentHashMap<>();
     private final Map<String, Hosted> repositories = new ConcurrentHashMap<>();
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
     private final Queue<String> requests = new ConcurrentLinkedQueue<>();
@@ -54,6 +56,9 @@ final class FakeForgeServer implements AutoCloseable {
 
     /** The next API request whose {@code METHOD PATH} starts with this is carried out, but answered with 504. */
     volatile String loseAnswerOf;
+
+    /** API requests whose URI contains a key get its response. */
+    final Map<String, Response> refusals = new ConcurrentHashMap<>();
 
     /** An account keeps its id when its login changes. */
     static final class Account {
@@ -74,8 +79,14 @@ final class FakeForgeServer implements AutoCloseable {
     record Token(String secret, Account account, boolean mayPush, Set<String> scopes, Instant expires) {}
 
     /** @param before empty for a new ref
-     * @param after empty for a deleted ref */
-    record Push(Account pusher, String ref, Optional<String> before, Optional<String> after) {}
+     * @param after empty for a deleted ref
+     * @param index its place among the refs that were pushed together */
+    record Push(Account pusher, String ref, Optional<String> before, Optional<String> after, int index) {
+        /** The only ref of its push. */
+        Push(Account pusher, String ref, Optional<String> before, Optional<String> after) {
+            this(pusher, ref, before, after, 0);
+        }
+    }
 
     private record Hosted(BareRepository git, Consumer<Push> pushed) {}
 
@@ -148,6 +159,11 @@ final class FakeForgeServer implements AutoCloseable {
         return token;
     }
 
+    /** The API and Git do not know the token for this long, as while it is replicated. */
+    void hide(String secret, Duration time) {
+        unknownUntil.put(secret, now.plus(time));
+    }
+
     void revoke(String secret) {
         tokens.remove(secret);
     }
@@ -188,7 +204,11 @@ final class FakeForgeServer implements AutoCloseable {
         if (failWith != null) {
             return failWith;
         }
-        Response response = api.apply(request, token(request));
+        Response response = refusals.entrySet().stream()
+                .filter(it -> line.contains(it.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElseGet(() -> api.apply(request, token(request)));
         if (loseAnswerOf != null && line.startsWith(loseAnswerOf)) {
             loseAnswerOf = null;
             return Response.empty(504);
@@ -220,11 +240,17 @@ final class FakeForgeServer implements AutoCloseable {
         Map<String, String> after = hosted.git().refs();
         Set<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
-        names.stream()
-                .map(ref -> new Push(
-                        pusher, ref, Optional.ofNullable(before.get(ref)), Optional.ofNullable(after.get(ref))))
-                .filter(push -> !push.before().equals(push.after()))
-                .forEach(hosted.pushed());
+        names.removeIf(ref -> Objects.equals(before.get(ref), after.get(ref)));
+        int index = 0;
+        for (String ref : names) {
+            hosted.pushed()
+                    .accept(new Push(
+                            pusher,
+                            ref,
+                            Optional.ofNullable(before.get(ref)),
+                            Optional.ofNullable(after.get(ref)),
+                            index++));
+        }
         return response;
     }
 
@@ -233,6 +259,7 @@ final class FakeForgeServer implements AutoCloseable {
         return request.header("PRIVATE-TOKEN")
                 .or(() -> request.header("Authorization").map(FakeForgeServer::secret))
                 .map(tokens::get)
+                .filter(token -> !now.isBefore(unknownUntil.getOrDefault(token.secret(), Instant.MIN)))
                 .filter(token -> now.isBefore(token.expires()));
     }
 

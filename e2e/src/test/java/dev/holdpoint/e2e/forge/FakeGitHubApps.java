@@ -34,6 +34,9 @@ final class FakeGitHubApps {
     /** One key for all Apps, since a key takes a second to make. */
     static final KeyPair KEY = newKey();
 
+    /** How long GitHub refuses a new token. Octokit allows for five seconds. */
+    volatile Duration replication = Duration.ZERO;
+
     private final FakeForgeServer server;
     private final Map<Account, App> apps = new ConcurrentHashMap<>();
 
@@ -167,6 +170,7 @@ final class FakeGitHubApps {
         Set<String> granted = asked.isEmpty() ? app.permissions() : asked;
         Instant expires = server.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS);
         Token token = server.issue(app.bot(), granted.contains("contents:write"), granted, expires);
+        server.hide(token.secret(), replication);
         return Response.json(201, Map.of("token", token.secret(), "expires_at", expires.toString()));
     }
 }

@@ -110,6 +110,9 @@ record FakeGitHubRepos(FakeGitHubState state, FakeGitHubJson json, FakeGitHubApp
     }
 
     private Response branch(FakeGitHubCall call) {
+        if (!call.subject().equals("main") && !state.git.refs().containsKey("refs/heads/" + call.subject())) {
+            return FakeGitHubCall.error(404, "Branch not found");
+        }
         boolean classic = call.subject().equals("main") && !state.classic.isEmpty();
         Object contexts = classic ? state.classic.getOrDefault("requiredStatusCheckContexts", List.of()) : List.of();
         return Response.json(

@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The adapter against the behaviour that only GitHub has. */
 @InPodLane
@@ -51,6 +53,30 @@ class GitHubAdapterTest extends OnForge {
         return hosted.forge("attestor").reviews(number).stream()
                 .map(ForgeReview::commit)
                 .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/rules/branches/, 403, Resource not accessible by integration",
+        "/rules/branches/, 404, Not Found",
+        "REPO/branches/main, 404, Not Found"
+    })
+    void a_refused_request_for_the_rules_is_an_outage_and_no_branch_without_rules(
+            String path, int status, String message) {
+        Forge.PullRequest pull = forge.get(number).orElseThrow();
+        repository.server.refusals.put(
+                path.replace("REPO", FakeGitHubState.PATH), FakeGitHubCall.error(status, message));
+
+        assertThatThrownBy(() -> forge.unmetRules(pull))
+                .isInstanceOf(Unavailable.class)
+                .hasMessageContainingAll("the rules of main", "HTTP " + status, message);
+    }
+
+    @Test
+    void a_plan_without_rulesets_has_no_unmet_rule() {
+        repository.state.freePlan = true;
+
+        assertThat(forge.unmetRules(forge.get(number).orElseThrow())).isEmpty();
     }
 
     private String forcePush() {

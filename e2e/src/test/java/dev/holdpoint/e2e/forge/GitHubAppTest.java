@@ -54,6 +54,8 @@ class GitHubAppTest extends OnForge {
     void a_revoked_installation_token_is_replaced_and_a_revoked_personal_one_is_reported() {
         Forge forge = repository.forgeWith(() -> app);
         forge.listOpen();
+        hosted.advance(Duration.ofMinutes(1));
+
         repository.server.revoke(app.token());
         assertThat(forge.listOpen()).isEmpty();
 
@@ -62,6 +64,45 @@ class GitHubAppTest extends OnForge {
                 .isInstanceOf(Stalled.class)
                 .hasMessageContainingAll("Bad credentials", "docs/install/forges.md#github")
                 .hasMessageNotContaining(hosted.token("ben"));
+    }
+
+    @Test
+    void the_first_token_is_used_only_once_github_knows_it() throws IOException {
+        repository.github.latency = Duration.ofSeconds(2);
+        repository.github.apps.replication = Duration.ofSeconds(5);
+        WorkingCopy ada = cloneAs("ada").commit("README", "Shop");
+
+        String login = "https://" + GitHubApp.GIT_USER + ":" + app.token() + "@";
+        ada.git("push", hosted.gitUrl().replace("https://", login), "HEAD:refs/heads/main");
+
+        assertThat(repository.forgeWith(() -> app).listOpen()).isEmpty();
+        assertThat(hosted.requests())
+                .filteredOn(it -> it.endsWith("/access_tokens"))
+                .hasSize(1);
+    }
+
+    @Test
+    void a_new_token_that_one_server_accepted_and_the_next_refuses_is_tried_again() {
+        repository.github.latency = Duration.ofSeconds(1);
+        String token = app.token();
+        repository.server.hide(token, Duration.ofSeconds(3));
+
+        assertThat(repository.forgeWith(() -> app).listOpen()).isEmpty();
+
+        assertThat(app.token()).isEqualTo(token);
+    }
+
+    @Test
+    void the_previous_token_is_used_while_its_successor_is_new() {
+        String previous = app.token();
+        repository.github.apps.replication = Duration.ofSeconds(5);
+        hosted.advance(Duration.ofMinutes(51));
+
+        assertThat(app.token()).isEqualTo(previous);
+        hosted.advance(Duration.ofSeconds(10));
+
+        assertThat(app.token()).isNotEqualTo(previous);
+        assertThat(repository.forgeWith(() -> app).listOpen()).isEmpty();
     }
 
     @Test
@@ -118,6 +159,6 @@ class GitHubAppTest extends OnForge {
                     Clock.offset(repository.server.clock(), Duration.ofMinutes(minutes)));
             assertThat(skewed.token()).isNotEmpty();
         }
-        assertThat(hosted.requests()).allMatch(request -> request.endsWith("/access_tokens"));
+        assertThat(hosted.requests()).noneMatch(request -> request.endsWith("/installation"));
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -122,6 +123,11 @@ public final class GitHubApi {
         return signedIn(() -> client.allIfReadable(path, 403, 404));
     }
 
+    /** @param refused gets a 403 or 404, and may throw */
+    Optional<List<JsonNode>> allIfReadable(String path, Consumer<RestClient.Response> refused) {
+        return signedIn(() -> client.allIfReadable(path, "", refused, 403, 404));
+    }
+
     /** @param pointer where each page has its rows */
     Optional<List<JsonNode>> allIfReadable(String path, String pointer) {
         return signedIn(() -> client.allIfReadable(path, pointer, 403, 404));
@@ -167,7 +173,7 @@ public final class GitHubApi {
         return client.refusal(method, path, response);
     }
 
-    /** An installation token can be revoked before it expires; a new one may then work. */
+    /** An installation token can be too new, or revoked before it expires. A second try may then work. */
     private <T> T signedIn(Supplier<T> call) {
         try {
             return call.get();

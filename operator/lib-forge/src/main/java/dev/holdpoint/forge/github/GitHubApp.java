@@ -22,13 +22,20 @@ public final class GitHubApp implements GitHubCredential {
     /** A token that we hand out must outlast a Git transfer. */
     private static final Duration SHORTEST_USE = Duration.ofMinutes(4);
 
+    /** GitHub may refuse a token for this long, until all its servers know it. */
+    private static final Duration REPLICATION = Duration.ofSeconds(10);
+
+    private static final Duration PROBE_EVERY = Duration.ofSeconds(1);
+
     private final ForgeAddress address;
     private final Optional<Long> installation;
     private final RestClient api;
+    private final RestClient probe;
     private final Clock clock;
     private final CachedToken full;
     private final CachedToken readOnly;
     private Identity identity;
+    private Issued inUse = Issued.NONE;
 
     /**
      * Sends no request yet.
@@ -60,22 +67,58 @@ public final class GitHubApp implements GitHubCredential {
         this.full = new CachedToken(Map.of("repositories", repository), Duration.ofMinutes(10));
         this.readOnly = new CachedToken(
                 Map.of("repositories", repository, "permissions", Map.of("contents", "read")), Duration.ofMinutes(50));
+        this.probe = GitHubApi.client(
+                address,
+                () -> full.get().token(),
+                trust,
+                "check that the App is installed on " + address.path(),
+                clock);
     }
 
-    /** A token with all of the App's permissions on the repository. */
+    /**
+     * A token with all of the App's permissions on the repository. The previous token stays in use while its successor is new.
+     * Without one, this waits until GitHub accepts the new token.
+     */
     @Override
-    public String token() {
-        return full.get();
+    public synchronized String token() {
+        Issued newest = full.get();
+        if (!newest.equals(inUse) && !(newest.isNew(clock) && inUse.lasts(SHORTEST_USE, clock))) {
+            awaitReplication(newest);
+            inUse = newest;
+        }
+        return inUse.token();
+    }
+
+    /** Returns whether GitHub has accepted the token while it was new. */
+    private boolean awaitReplication(Issued issued) {
+        try {
+            for (long left = REPLICATION.dividedBy(PROBE_EVERY); left > 0 && issued.isNew(clock); left--) {
+                if (probe.get("/repos/" + address.path(), 401, 403, 404).ok()) {
+                    return true;
+                }
+                Thread.sleep(PROBE_EVERY);
+            }
+            return false;
+        } catch (Unavailable e) {
+            // Git can work while the API is down.
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Unavailable("interrupted while waiting for GitHub to accept a new token", e);
+        }
     }
 
     /** A token that can only fetch the repository. It has 50 of its 60 minutes left, unless GitHub is down. */
     public String readToken() {
-        return readOnly.get();
+        return readOnly.get().token();
     }
 
-    /** GitHub no longer accepts the token, for example because the App was reinstalled. */
-    void refused() {
-        full.discard();
+    /** GitHub has refused the token. A new token gets more time; an older one was revoked, as when the App is reinstalled. */
+    synchronized void refused() {
+        if (!awaitReplication(inUse)) {
+            inUse = Issued.NONE;
+            full.discard();
+        }
     }
 
     /** The App's installation on the repository, with its permissions. */
@@ -94,46 +137,58 @@ public final class GitHubApp implements GitHubCredential {
         return identity;
     }
 
+    private record Issued(String token, Instant at, Instant expires) {
+        static final Issued NONE = new Issued("", Instant.EPOCH, Instant.EPOCH);
+
+        boolean isNew(Clock clock) {
+            return clock.instant().isBefore(at.plus(REPLICATION));
+        }
+
+        boolean lasts(Duration time, Clock clock) {
+            return clock.instant().plus(time).isBefore(expires);
+        }
+
+        /** Never includes the token. */
+        @Override
+        public String toString() {
+            return "token of " + at;
+        }
+    }
+
     private final class CachedToken {
         private final Map<String, ?> request;
         private final Duration renewBefore;
-        private String token = "";
-        private Instant expires = Instant.EPOCH;
+        private Issued newest = Issued.NONE;
 
         CachedToken(Map<String, ?> request, Duration renewBefore) {
             this.request = request;
             this.renewBefore = renewBefore;
         }
 
-        synchronized String get() {
-            if (!lasts(renewBefore)) {
+        synchronized Issued get() {
+            if (!newest.lasts(renewBefore, clock)) {
                 try {
-                    renew();
+                    newest = issue();
                 } catch (Unavailable e) {
                     // Git can work while the API is down.
-                    if (!lasts(SHORTEST_USE)) {
+                    if (!newest.lasts(SHORTEST_USE, clock)) {
                         throw e;
                     }
                 }
             }
-            return token;
+            return newest;
         }
 
         synchronized void discard() {
-            expires = Instant.EPOCH;
+            newest = Issued.NONE;
         }
 
-        private boolean lasts(Duration time) {
-            return clock.instant().plus(time).isBefore(expires);
-        }
-
-        private void renew() {
+        private Issued issue() {
             long id = installation.orElseGet(() -> JsonFields.number(installation(), "/id"));
             Instant asked = clock.instant();
             RestClient.Response issued = api.send("POST", "/app/installations/" + id + "/access_tokens", request);
             Duration life = Duration.between(issued.requiredDate(), JsonFields.time(issued.body(), "/expires_at"));
-            token = JsonFields.text(issued.body(), "/token");
-            expires = asked.plus(life);
+            return new Issued(JsonFields.text(issued.body(), "/token"), clock.instant(), asked.plus(life));
         }
     }
 }

@@ -3,8 +3,10 @@ package dev.holdpoint.forge.github;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
+import dev.holdpoint.ports.Unavailable;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -18,12 +20,31 @@ record GitHubBranch(List<JsonNode> rules, JsonNode classic) {
     /** @param app the id of the App that must report it; 0 for any */
     record Check(String name, long app) {}
 
-    /** A plan without rulesets refuses the question for them. */
+    /** @throws Unavailable if GitHub refuses to show the rules, which must not pass for a branch without any */
     static GitHubBranch read(GitHubApi api, String name) {
-        String encoded = RestClient.encode(name);
-        return new GitHubBranch(
-                api.allIfReadable(api.repo + "/rules/branches/" + encoded).orElse(List.of()),
-                api.get(api.repo + "/branches/" + encoded, 404).body().path("protection"));
+        List<JsonNode> rules = rules(api, name).orElse(List.of());
+        RestClient.Response branch = api.get(api.repo + "/branches/" + RestClient.encode(name), 404);
+        if (!branch.ok() && !branch.reason().startsWith("Branch not found")) {
+            throw unreadable(name, branch);
+        }
+        return new GitHubBranch(rules, branch.body().path("protection"));
+    }
+
+    /** Empty if the repository's plan has no rulesets. */
+    static Optional<List<JsonNode>> rules(GitHubApi api, String name) {
+        return api.allIfReadable(api.repo + "/rules/branches/" + RestClient.encode(name), refusal -> {
+            if (refusal.status() != 403 || !refusal.reason().startsWith("Upgrade to GitHub")) {
+                throw unreadable(name, refusal);
+            }
+        });
+    }
+
+    /** An outage, because every credential that sees the repository may read its rules. */
+    private static Unavailable unreadable(String name, RestClient.Response refusal) {
+        return new Unavailable(
+                "GitHub answers the request for the rules of " + name + " with HTTP " + refusal.status()
+                        + " (" + refusal.message()
+                        + "); Holdpoint retries. If this lasts, check that the role's App or token has access to the repository");
     }
 
     boolean hasClassic() {

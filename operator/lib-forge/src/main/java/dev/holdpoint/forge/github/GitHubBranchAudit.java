@@ -56,7 +56,7 @@ final class GitHubBranchAudit {
         if (account == Account.READER) {
             return List.of();
         }
-        if (api.allIfReadable(api.repo + "/rules/branches/" + LEDGER_BRANCH).isEmpty()) {
+        if (GitHubBranch.rules(api, LEDGER_BRANCH).isEmpty()) {
             return List.of(Problem.unsafe(
                     true,
                     "the repository's rulesets cannot be read; a private repository on GitHub Free has none, so every writer can delete the ledger or merge unapplied edits",

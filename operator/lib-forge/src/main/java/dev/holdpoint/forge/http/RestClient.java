@@ -30,6 +30,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -179,12 +180,19 @@ public final class RestClient {
 
     /** @param pointer where each page has its rows */
     public Optional<List<JsonNode>> allIfReadable(String path, String pointer, int... expected) {
+        return allIfReadable(path, pointer, refusal -> {}, expected);
+    }
+
+    /** @param refused gets the response that has one of the expected statuses, and may throw */
+    public Optional<List<JsonNode>> allIfReadable(
+            String path, String pointer, Consumer<Response> refused, int... expected) {
         List<JsonNode> rows = new ArrayList<>();
         String page =
                 path.contains("per_page=") ? path : path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE_SIZE;
         for (int count = 0; count < MAX_PAGES; count++) {
             Response response = get(page, expected);
             if (!response.ok()) {
+                refused.accept(response);
                 return Optional.empty();
             }
             JsonNode list = JsonFields.field(response.body(), pointer, JsonNode::isArray);
