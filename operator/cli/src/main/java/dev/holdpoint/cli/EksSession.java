@@ -27,10 +27,16 @@ public record EksSession(String role, String session) {
         return GENERATED.matcher(session).matches();
     }
 
-    /** The command that gives the role a fixed user name. It looks up the role's ARN, because the user name lacks the role's path. */
+    /**
+     * The command that gives the role a fixed user name. It looks up the role's ARN, because the user name lacks the role's path.
+     * It passes the entry's groups again, because EKS removes the groups that an update omits.
+     */
     public String fixedNameCommand() {
-        return "aws eks update-access-entry --cluster-name CLUSTER --username NAME --principal-arn"
-                + " \"$(aws iam get-role --role-name " + role.substring(role.indexOf('/') + 1)
-                + " --query Role.Arn --output text)\"";
+        String entry = " --cluster-name CLUSTER --principal-arn \"$role_arn\"";
+        return "role_arn=$(aws iam get-role --role-name " + role.substring(role.indexOf('/') + 1)
+                + " --query Role.Arn --output text)"
+                + " && role_groups=$(aws eks describe-access-entry" + entry
+                + " --query accessEntry.kubernetesGroups --output json)"
+                + " && aws eks update-access-entry" + entry + " --username NAME --kubernetes-groups \"$role_groups\"";
     }
 }

@@ -38,8 +38,8 @@ class InstallerNamesTest {
     @Test
     void a_stable_session_name_gets_one_warning_with_the_command_on_one_line() {
         assertThat(printed(ROLE + "ada-example.com", ROLE + "ada-example.com"))
-                .containsOnlyOnce("aws eks update-access-entry --cluster-name CLUSTER --username NAME --principal-arn"
-                        + " \"$(aws iam get-role --role-name Admin --query Role.Arn --output text)\"");
+                .containsOnlyOnce("aws eks update-access-entry")
+                .containsPattern("(?m)^ +role_arn=.*--role-name Admin .*update-access-entry .*$");
         assertThat(printed("ada", "arn:aws:iam::123456789012:user/ada")).isEmpty();
     }
 }
