@@ -168,10 +168,16 @@ final class FakeGitLabProject {
     }
 
     private void addVersion(FakeMergeRequest request, String head) {
+        addVersion(request, head, true);
+    }
+
+    private void addVersion(FakeMergeRequest request, String head, boolean startsPipeline) {
         String base = git.git("merge-base", HEADS + request.target, head);
         request.versions.add(new Version(nextId(), head, base, tick()));
         git.set("refs/merge-requests/" + request.iid + "/head", head);
-        inBackground(() -> onNewHead.accept(request));
+        if (startsPipeline) {
+            inBackground(() -> onNewHead.accept(request));
+        }
     }
 
     void setState(FakeMergeRequest request, String state) {
@@ -307,7 +313,8 @@ final class FakeGitLabProject {
     }
 
     private void follow(FakeMergeRequest request, Push push, String head) {
-        addVersion(request, head);
+        // Git::ProcessRefChangesService starts pipelines for the first four refs of a push only.
+        addVersion(request, head, push.index() < 4);
         // A push that only removes commits leaves no note.
         if (push.before().filter(before -> git.contains(before, head)).isEmpty()) {
             addNote(request, push.pusher(), true, "added 1 commit\n\n<ul><li>" + head + "</li></ul>");

@@ -6,20 +6,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.e2e.forge.FakeGitLabPipelines.Job;
 import dev.holdpoint.e2e.forge.FakeGitLabProject.PushEvent;
+import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.CommitStatus;
 import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
+import dev.holdpoint.ports.forge.ForgeProfile;
+import dev.holdpoint.ports.git.PushResult;
+import dev.holdpoint.ports.git.RefMove;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -55,6 +64,39 @@ class GitLabAdapterTest extends OnGitLab {
 
     private void setStatus(State state, String description) {
         operator.setStatus(head, new CommitStatus(state, description, "https://git.example.com/1"));
+    }
+
+    @Test
+    void every_branch_of_a_burst_of_pushes_gets_its_pipeline() throws IOException {
+        List<String> branches =
+                IntStream.range(0, 8).mapToObj(i -> "holdpoint/_pr/burst-" + i).toList();
+        WorkingCopy clone = new WorkingCopy(hosted, "operator", Files.createDirectory(folder.resolve("burst")));
+        clone.git("checkout", "--detach", "origin/main");
+        String first = clone.commit("burst.tf", "locals {}").head();
+        for (String branch : branches) {
+            clone.push(branch);
+            operator.open(branch, "main", branch, "");
+        }
+        String second = clone.commit("burst.tf", "locals { a = 1 }").push("next");
+        hosted.gitlab.pipelines.configure(List.of("ci"));
+
+        try (JGitRepository git = new JGitRepository(folder.resolve("objects"), hosted.remote("operator"))
+                        .pushingTo(Optional.of(ForgeProfile.of(ForgeType.GitLab)));
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            git.fetch();
+            assertThat(branches.stream()
+                            .map(branch -> new RefMove("refs/heads/" + branch, Optional.of(first), Optional.of(second)))
+                            .map(move -> CompletableFuture.supplyAsync(() -> git.push(List.of(move)), threads))
+                            .toList())
+                    .allSatisfy(result -> assertThat(result.join()).isEqualTo(new PushResult.Done()));
+        }
+
+        assertThat(project.mergeRequests.values())
+                .filteredOn(request -> branches.contains(request.source))
+                .extracting(request ->
+                        hosted.gitlab.pipelines.shownBy(request).orElseThrow().head())
+                .hasSameSizeAs(branches)
+                .containsOnly(second);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.function.Function;
 /** Sends the pushes that wait for each other as one. If the remote refuses that one, each is sent alone for its own answer. Thread-safe. */
 final class CombinedPushes {
     private final Function<List<RefMove>, PushResult> remote;
+    private final int maxRefs;
     private final Lock sending = new ReentrantLock(true);
     private final Queue<Push> waiting = new ConcurrentLinkedQueue<>();
 
@@ -26,7 +27,9 @@ final class CombinedPushes {
         }
     }
 
-    CombinedPushes(Function<List<RefMove>, PushResult> remote) {
+    /** @param maxRefs of a combined push. A single push is never split. */
+    CombinedPushes(Function<List<RefMove>, PushResult> remote, int maxRefs) {
+        this.maxRefs = maxRefs;
         this.remote = remote;
     }
 
@@ -48,7 +51,8 @@ final class CombinedPushes {
         List<Push> together = new ArrayList<>(List.of(own));
         List<RefMove> moves = new ArrayList<>(own.moves);
         for (Push other : waiting) {
-            if (Collections.disjoint(names(moves), names(other.moves))) {
+            if (moves.size() + other.moves.size() <= maxRefs
+                    && Collections.disjoint(names(moves), names(other.moves))) {
                 together.add(other);
                 moves.addAll(other.moves);
             }

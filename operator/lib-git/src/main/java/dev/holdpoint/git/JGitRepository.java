@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.ports.git.CommitStyle;
 import dev.holdpoint.ports.git.PushResult;
@@ -51,7 +52,7 @@ public final class JGitRepository implements Repository, AutoCloseable {
     private final Repacker repacker;
     private final RefSnapshot snapshot;
     private final FollowedRefs followed;
-    private final CombinedPushes pushes = new CombinedPushes(this::send);
+    private volatile CombinedPushes pushes = new CombinedPushes(this::send, Integer.MAX_VALUE);
     private volatile Duration snapshotLife = Duration.ZERO;
 
     /** The repository whose ledger this is. */
@@ -194,6 +195,12 @@ public final class JGitRepository implements Repository, AutoCloseable {
     /** For a process that polls: {@link #lastFetched} answers from the last fetch for this long. */
     public JGitRepository keepingRefsFor(Duration life) {
         snapshotLife = life;
+        return this;
+    }
+
+    /** Keeps combined pushes within the forge's limit. Call it before the first push. */
+    public JGitRepository pushingTo(Optional<ForgeProfile> forge) {
+        forge.ifPresent(it -> it.refsPerPush().ifPresent(refs -> pushes = new CombinedPushes(this::send, refs)));
         return this;
     }
 

@@ -18,13 +18,15 @@ import org.junit.jupiter.api.Timeout;
 class CombinedPushesTest {
     private final Semaphore remote = new Semaphore(0);
     private final List<String> sent = new CopyOnWriteArrayList<>();
-    private final CombinedPushes pushes = new CombinedPushes(moves -> {
-        remote.acquireUninterruptibly();
-        sent.add(moves.stream().map(RefMove::ref).collect(Collectors.joining("+")));
-        return sent.getLast().contains("secret")
-                ? new PushResult.Denied(moves.getFirst().ref(), "no")
-                : new PushResult.Done();
-    });
+    private final CombinedPushes pushes = new CombinedPushes(
+            moves -> {
+                remote.acquireUninterruptibly();
+                sent.add(moves.stream().map(RefMove::ref).collect(Collectors.joining("+")));
+                return sent.getLast().contains("secret")
+                        ? new PushResult.Denied(moves.getFirst().ref(), "no")
+                        : new PushResult.Done();
+            },
+            3);
 
     /** All others arrive while the first is being sent. */
     private List<PushResult> push(String... refs) {
@@ -46,6 +48,12 @@ class CombinedPushesTest {
     void waiting_pushes_of_different_refs_are_sent_as_one() {
         assertThat(push("a", "b", "c", "b")).containsOnly(new PushResult.Done());
         assertThat(sent).containsExactly("a", "b+c", "b");
+    }
+
+    @Test
+    void a_combined_push_stays_within_the_limit() {
+        assertThat(push("a", "b", "c", "d", "e", "f")).containsOnly(new PushResult.Done());
+        assertThat(sent).containsExactly("a", "b+c+d", "e+f");
     }
 
     @Test

@@ -21,6 +21,7 @@ import dev.holdpoint.kubernetes.storage.KubeStateStore;
 import dev.holdpoint.kubernetes.storage.PlanShare;
 import dev.holdpoint.ports.ServerTime;
 import dev.holdpoint.ports.SteadyClock;
+import dev.holdpoint.ports.forge.ForgeProfile;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.ports.git.CommitStyle;
 import dev.holdpoint.ports.git.GitLogin;
@@ -50,6 +51,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -191,7 +193,12 @@ public final class Adapters {
                                 git.scope().apply(spec),
                                 CommitStyle.of(spec.getSpec()),
                                 () -> credential(spec))
-                        .keepingRefsFor(git.snapshotLife()));
+                        .keepingRefsFor(git.snapshotLife())
+                        .pushingTo(profile(spec)));
+    }
+
+    private static Optional<ForgeProfile> profile(ChangeRepository spec) {
+        return Optional.ofNullable(spec.getSpec().forge).map(forge -> ForgeProfile.of(forge.type));
     }
 
     private GitRemote.Credential credential(ChangeRepository spec) {
@@ -199,10 +206,11 @@ public final class Adapters {
         return new GitRemote.Credential(login.user(), login.secret());
     }
 
-    /** Another URL, proof of the remote, base branch or commit style is another local copy. */
+    /** Another URL, proof of the remote, base branch, commit style or limit on pushes is another local copy. */
     private static String key(ChangeRepository spec) {
         String identity = spec.getSpec().url + "\n" + spec.getSpec().caBundle + "\n" + spec.getSpec().hostKey + "\n"
-                + spec.getSpec().baseBranch + "\n" + CommitStyle.of(spec.getSpec());
+                + spec.getSpec().baseBranch + "\n" + CommitStyle.of(spec.getSpec()) + "\n"
+                + profile(spec).map(ForgeProfile::refsPerPush).orElse(OptionalInt.empty());
         return Sha256.of(identity.getBytes(StandardCharsets.UTF_8)).shortName(20);
     }
 }

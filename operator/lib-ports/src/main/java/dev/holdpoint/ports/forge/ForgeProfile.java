@@ -3,6 +3,7 @@ package dev.holdpoint.ports.forge;
 import dev.holdpoint.api.ForgeType;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -71,6 +72,9 @@ public interface ForgeProfile {
 
     /** Whether a branch requires its whole pipeline to succeed, instead of checks by name. */
     boolean requiresWholePipeline();
+
+    /** The most refs that one push may move if each is to get its pipelines and webhooks; empty for no limit. */
+    OptionalInt refsPerPush();
 
     /**
      * Where the operator's public key goes if commits must be signed, without a full stop at the end.

@@ -1,6 +1,7 @@
 package dev.holdpoint.ports.forge;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The profile of github.com and GitHub Enterprise. */
 public enum GitHubProfile implements ForgeProfile {
@@ -72,6 +73,11 @@ public enum GitHubProfile implements ForgeProfile {
     @Override
     public boolean requiresWholePipeline() {
         return false;
+    }
+
+    @Override
+    public OptionalInt refsPerPush() {
+        return OptionalInt.empty();
     }
 
     @Override

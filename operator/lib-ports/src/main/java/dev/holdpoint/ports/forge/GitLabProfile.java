@@ -1,6 +1,7 @@
 package dev.holdpoint.ports.forge;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The profile of gitlab.com and self-managed GitLab. */
 public enum GitLabProfile implements ForgeProfile {
@@ -69,6 +70,12 @@ public enum GitLabProfile implements ForgeProfile {
     @Override
     public boolean requiresWholePipeline() {
         return true;
+    }
+
+    /** By default, GitLab starts pipelines for four refs of a push, and sends webhooks for three. */
+    @Override
+    public OptionalInt refsPerPush() {
+        return OptionalInt.of(3);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.holdpoint.ports.forge;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The profiles of Gitea and of its fork Forgejo. */
 public enum GiteaProfile implements ForgeProfile {
@@ -70,6 +71,11 @@ public enum GiteaProfile implements ForgeProfile {
     @Override
     public boolean requiresWholePipeline() {
         return false;
+    }
+
+    @Override
+    public OptionalInt refsPerPush() {
+        return OptionalInt.empty();
     }
 
     @Override
