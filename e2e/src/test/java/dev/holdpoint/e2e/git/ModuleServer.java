@@ -32,6 +32,15 @@ public final class ModuleServer implements AutoCloseable {
     /** The path and the {@code Authorization} header of each request. */
     public final List<String> requests = new CopyOnWriteArrayList<>();
 
+    /** How anonymous fetches are refused, in the two ways of GitHub. The request for the refs before them succeeds. */
+    public volatile Throttle throttle = Throttle.NONE;
+
+    public enum Throttle {
+        NONE,
+        HTTP_401,
+        GIT_ERROR
+    }
+
     private final Path folder;
     private final Authority authority;
     private final HttpsServer server;
@@ -144,8 +153,19 @@ public final class ModuleServer implements AutoCloseable {
                     ? new String(Base64.getDecoder().decode(login.substring("Basic ".length())), StandardCharsets.UTF_8)
                     : login;
             requests.add((path + " " + given).strip());
-            if (tokens.entrySet().stream()
-                    .anyMatch(it -> path.startsWith(it.getKey()) && !given.endsWith(it.getValue()))) {
+            Throttle refusal = login.isEmpty() && path.endsWith("/git-upload-pack") ? throttle : Throttle.NONE;
+            if (refusal == Throttle.GIT_ERROR) {
+                String error =
+                        "ERR GitHub is temporarily limiting some unauthenticated downloads. Please retry later or authenticate.\n";
+                send(
+                        exchange,
+                        new Answer(
+                                200,
+                                Map.of("Content-Type", "application/x-git-upload-pack-result"),
+                                "%04x%s".formatted(error.length() + 4, error).getBytes(StandardCharsets.UTF_8)));
+            } else if (refusal == Throttle.HTTP_401
+                    || tokens.entrySet().stream()
+                            .anyMatch(it -> path.startsWith(it.getKey()) && !given.endsWith(it.getValue()))) {
                 send(exchange, new Answer(401, Map.of("WWW-Authenticate", "Basic realm=\"modules\""), new byte[0]));
             } else if (answers.containsKey(path) || !path.contains(".git/")) {
                 send(exchange, answers.getOrDefault(path, new Answer(404, Map.of(), new byte[0])));

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Module downloads as a role makes them, against registries and Git servers on loopback. */
 final class ModuleCacheTest {
@@ -309,6 +311,30 @@ final class ModuleCacheTest {
                 .as("another stack gets nothing from the cache")
                 .isInstanceOf(Stalled.class)
                 .hasMessageContainingAll("HTTP 401", "add a credential");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_401", "GIT_ERROR"})
+    void a_throttled_download_is_an_outage_that_is_retried_after_minutes_or_with_a_token(ModuleServer.Throttle throttle)
+            throws IOException {
+        String source = server.source("net", server.release("net", "v1", "main.tf", ONE));
+        server.throttle = throttle;
+
+        for (int seconds : List.of(0, 120)) {
+            now = now.plusSeconds(seconds);
+            assertThatThrownBy(() -> get(source))
+                    .isInstanceOf(Unavailable.class)
+                    .hasMessageContainingAll("limits anonymous downloads", "modules.md#throttled-downloads");
+            assertThat(server.requests).as("no retry and no full fetch").containsOnlyOnce("/net.git/info/refs");
+        }
+
+        signIn("");
+        assertThat(files(get(source))).containsValue(ONE);
+
+        stack.moduleDownloads.credentials = null;
+        server.throttle = ModuleServer.Throttle.NONE;
+        now = now.plusSeconds(120);
+        assertThat(files(get(source))).containsValue(ONE);
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSocketFactory;
@@ -71,6 +72,16 @@ public final class ModuleRemote implements AutoCloseable {
 
         public int status() {
             return status;
+        }
+    }
+
+    /** Signals that a server shows a repository to anonymous clients and then refuses their fetch, as GitHub does to throttle them. */
+    public static final class Throttled extends IOException {
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        Throttled() {
+            super("the server limits anonymous downloads");
         }
     }
 
@@ -183,9 +194,10 @@ public final class ModuleRemote implements AutoCloseable {
     /** @param depth 0 for the whole history */
     private <T> T talk(List<String> refs, int depth, Exchange<T> exchange) throws IOException {
         TransportSession session = new TransportSession(Optional.of(tls), LIMITS, MAX_TRANSFER, new CapabilityCache());
+        AtomicBoolean advertised = new AtomicBoolean();
         try (TransportHttp transport = (TransportHttp) Transport.open(local, new URIish(url))) {
             transport.setTimeout((int) LIMITS.silence().toSeconds());
-            transport.setHttpConnectionFactory(confined(session));
+            transport.setHttpConnectionFactory(confined(session, advertised));
             login.ifPresent(it -> transport.setPreemptiveBasicAuthentication(it.user(), it.token()));
             if (depth > 0) {
                 transport.setDepth(depth);
@@ -202,6 +214,11 @@ public final class ModuleRemote implements AutoCloseable {
                                 + (LIMITS.object() >> 20) + " MiB.",
                         "Copy the module into the repository.");
             }
+            if (login.isEmpty()
+                    && ((advertised.get() && session.lastStatus() == HttpURLConnection.HTTP_UNAUTHORIZED)
+                            || String.valueOf(e.getMessage()).contains("unauthenticated downloads"))) {
+                throw new Throttled();
+            }
             throw session.lastStatus() >= HttpURLConnection.HTTP_MULT_CHOICE
                     ? new HttpFailure(session.lastStatus())
                     : e;
@@ -210,8 +227,12 @@ public final class ModuleRemote implements AutoCloseable {
         }
     }
 
-    /** Git's dumb protocol lets a server name other servers for objects, so only the two URLs of the smart one are allowed. */
-    private HttpConnectionFactory confined(TransportSession session) {
+    /**
+     * Git's dumb protocol lets a server name other servers for objects, so only the two URLs of the smart one are allowed.
+     *
+     * @param advertised set at the second URL, which follows a successful request for the first
+     */
+    private HttpConnectionFactory confined(TransportSession session, AtomicBoolean advertised) {
         return new HttpConnectionFactory() {
             @Override
             public HttpConnection create(URL to, Proxy proxy) throws IOException {
@@ -219,6 +240,7 @@ public final class ModuleRemote implements AutoCloseable {
                         .contains(to.toString())) {
                     throw new IOException("the server does not speak Git's smart HTTP protocol");
                 }
+                advertised.set(to.getQuery() == null);
                 return session.create(to, proxy);
             }
 

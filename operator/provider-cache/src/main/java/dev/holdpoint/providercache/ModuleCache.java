@@ -11,6 +11,7 @@ import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.ModulePin;
 import dev.holdpoint.core.scan.ModuleRequest;
 import dev.holdpoint.core.scan.SensitiveLiterals;
+import dev.holdpoint.git.ModuleRemote;
 import dev.holdpoint.ports.FolderRemoval;
 import dev.holdpoint.ports.ModuleDownloader;
 import dev.holdpoint.ports.ModuleLogin;
@@ -47,6 +48,9 @@ public final class ModuleCache implements ModuleDownloader, AutoCloseable {
     /** The same after a failure, and when another role has seen other content. */
     private static final Duration RETRY = Duration.ofSeconds(10);
 
+    /** The same after a host has throttled anonymous downloads, where more requests would keep the limit in force. */
+    private static final Duration THROTTLED = Duration.ofMinutes(3);
+
     private static final Logger LOG = LoggerFactory.getLogger(ModuleCache.class);
     private static final int MAX_KEPT = 2_000;
     private static final int AT_ONCE = 2;
@@ -78,8 +82,12 @@ public final class ModuleCache implements ModuleDownloader, AutoCloseable {
 
     private record Known(ModulePackage module, ModuleFetch.Result result, Instant at) {}
 
-    /** A download that is running or has failed. */
-    private record Attempt(CompletableFuture<Known> download, Instant at) {}
+    /**
+     * A download that is running or has failed.
+     *
+     * @param pause until the next attempt
+     */
+    private record Attempt(CompletableFuture<Known> download, Instant at, Duration pause) {}
 
     /**
      * @param logins the credentials that a stack may use, asked before each download
@@ -133,8 +141,8 @@ public final class ModuleCache implements ModuleDownloader, AutoCloseable {
 
     private synchronized CompletableFuture<Known> start(Key key, ModuleDownloads from, Optional<Known> last) {
         Attempt attempt = attempts.getIfPresent(key);
-        if (attempt == null || (attempt.download().isDone() && !isWithin(attempt.at(), RETRY))) {
-            attempt = new Attempt(new CompletableFuture<>(), clock.instant());
+        if (attempt == null || (attempt.download().isDone() && !isWithin(attempt.at(), attempt.pause()))) {
+            attempt = new Attempt(new CompletableFuture<>(), clock.instant(), RETRY);
             attempts.put(key, attempt);
             CompletableFuture<Known> download = attempt.download();
             downloads.execute(() -> run(key, from, last, download));
@@ -156,7 +164,8 @@ public final class ModuleCache implements ModuleDownloader, AutoCloseable {
             failure = e;
         } finally {
             if (!download.isDone()) {
-                attempts.put(key, new Attempt(download, clock.instant()));
+                Duration pause = failure.getCause() instanceof ModuleRemote.Throttled ? THROTTLED : RETRY;
+                attempts.put(key, new Attempt(download, clock.instant(), pause));
                 download.completeExceptionally(failure);
             }
         }

@@ -12,6 +12,7 @@ import dev.holdpoint.core.scan.SensitiveLiterals;
 import dev.holdpoint.core.scan.Submodules;
 import dev.holdpoint.git.ModuleRemote;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -172,6 +173,12 @@ final class ModuleFetch {
                             ? earlier.get().files()
                             : withSubmodules(remote.fetch(revision, part::skips), url, part);
             return new Result(revision.kind(), "", commit, files);
+        } catch (ModuleRemote.Throttled e) {
+            throw new Unavailable(
+                    AllowedHosts.host(url)
+                            + " limits anonymous downloads from this address; Holdpoint retries in a few minutes."
+                            + " A token without permissions avoids the limit (docs/stacks/modules.md#throttled-downloads)",
+                    e);
         } catch (ModuleRemote.HttpFailure e) {
             if (mayMove && e.status() < HttpURLConnection.HTTP_BAD_REQUEST) {
                 return git(moved(url), ref, part, false);
