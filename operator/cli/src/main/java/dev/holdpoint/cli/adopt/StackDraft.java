@@ -40,6 +40,8 @@ final class StackDraft {
     /** The types of the managed resources in the modules that were read. */
     final Set<String> resourceTypes = new TreeSet<>();
 
+    final Set<String> dataSourceTypes = new TreeSet<>();
+
     /** The repository's files that it reads, with links resolved. */
     final Set<String> inputs = new TreeSet<>();
 

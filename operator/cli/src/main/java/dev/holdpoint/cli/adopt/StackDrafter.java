@@ -168,6 +168,7 @@ final class StackDrafter {
                 copied || (whole.isPresent() && !outside.isEmpty()) ? ConfigurationParser.modules(tree, spec) : local;
 
         modules.blocks("resource").forEach(resource -> draft.resourceTypes.add(resource.label(0)));
+        modules.blocks("data").forEach(data -> draft.dataSourceTypes.add(data.label(0)));
         ProviderChoice.choose(spec, tree, modules.providers());
         draft.moduleSources.addAll(outside);
         draft.providersLocked =

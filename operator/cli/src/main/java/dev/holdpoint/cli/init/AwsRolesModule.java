@@ -12,7 +12,6 @@ import dev.holdpoint.cli.init.CloudAnswers.Pair;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.backend.S3Backend;
-import dev.holdpoint.ports.state.StateBackend;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,12 +63,7 @@ final class AwsRolesModule {
                                 + Sha256.of(stack.getBytes(StandardCharsets.UTF_8))
                                         .hex()
                                         .substring(0, 8));
-        String text = AwsModule.template("stack.tf").replace("@STACK@", stack).replace("@ROLE@", name)
-                + stateBucket(spec)
-                        .map(bucket -> AwsModule.template("state.tf")
-                                .replace("@STACK@", stack)
-                                .replace("@BUCKET@", bucket))
-                        .orElse("");
+        String text = AwsModule.template("stack.tf").replace("@STACK@", stack).replace("@ROLE@", name);
         addIfAbsent(module.resolve("stack-" + stack + ".tf"), observe ? AwsApplyRoles.without(text) : text);
         addStep(module, Optional.of(account), spec.engine.name);
         String arn = "arn:" + AwsModule.partition(region) + ":iam::" + account + ":role/" + name;
@@ -78,13 +72,15 @@ final class AwsRolesModule {
         return roles;
     }
 
-    /** Adds the denials to the stack's new files, once the states of all stacks are known. */
+    /** Adds the policies about states to the stack's new files, once the states of all stacks are known. */
     void restrict(PlanRoleLimits limits) {
         for (Path module : modules.values()) {
             files.computeIfPresent(
                     module.resolve("stack-" + limits.draft().stack().name() + ".tf"), (file, text) -> {
                         limits.warning().ifPresent(notes::add);
-                        return text + limits.fill(AwsModule.template("limits.tf"));
+                        return text
+                                + limits.decryption(AwsModule.template("state.tf"))
+                                + limits.fill(AwsModule.template("limits.tf"));
                     });
         }
     }
@@ -181,14 +177,6 @@ final class AwsRolesModule {
             addIfAbsent(module.resolve(".gitignore"), ".terraform/\n*.backup\n");
         }
         return module;
-    }
-
-    /** The bucket from which an observing stack reads its state. The name comes from the repository, and goes into HCL. */
-    private static Optional<String> stateBucket(StackSpec spec) {
-        return StateBackend.of(spec)
-                .filter(backend -> backend.type().equals("s3"))
-                .map(backend -> backend.config().get("bucket"))
-                .filter(bucket -> bucket.matches("[-\\w.]+"));
     }
 
     /** Some tools register an EKS cluster's issuer with IAM, and only in the cluster's own account. */

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.init;
 
 import dev.holdpoint.cli.adopt.Adoption;
+import dev.holdpoint.ports.state.StateBackend;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -8,12 +9,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The reads that a stack's plan role is denied, although {@code ReadOnlyAccess} has them.
+ * The reads that a stack's plan role is denied, although {@code ReadOnlyAccess} has them, and the states that it must decrypt.
  *
  * @param all the repository's stacks, whose old states contain secrets
  */
 record PlanRoleLimits(Adoption.DraftedStack draft, List<Adoption.DraftedStack> all) {
     private static final String S3 = "s3 ";
+    private static final String TABLE_ITEM = "aws_dynamodb_table_item";
 
     /** The address comes from the repository, and goes into HCL. */
     private static final Pattern PLAIN_STATE = Pattern.compile("s3 [-\\w.]+/[-\\w./:=+@]+");
@@ -27,18 +29,45 @@ record PlanRoleLimits(Adoption.DraftedStack draft, List<Adoption.DraftedStack> a
     String fill(String template) {
         String statement = fits() && !deniedStates().isEmpty()
                 ? deniedStates().stream()
-                        .map(it -> "          \"arn:${data.aws_partition.current.partition}:s3:::" + it + "\",\n")
+                        .map(PlanRoleLimits::arnLine)
                         .collect(Collectors.joining(
                                 "",
                                 "      {\n        Effect = \"Deny\"\n        Action = [\"s3:GetObject\", \"s3:GetObjectVersion\"]\n        Resource = [\n",
                                 "        ]\n      },\n"))
                 : "";
         // The S3 backend reads a state's digest from its lock table.
-        boolean readsItems = draft.resourceTypes().contains("aws_dynamodb_table_item")
+        boolean readsItems = draft.resourceTypes().contains(TABLE_ITEM)
+                || draft.dataSourceTypes().contains(TABLE_ITEM)
                 || readInPlace().findAny().isPresent();
         return template.replace("@STACK@", draft.stack().name())
                 .replace("@STATES@\n", statement)
                 .replace("@ITEM@", readsItems ? "" : " \"dynamodb:GetItem\",");
+    }
+
+    /** The policy that decrypts the states which plans read from S3; empty if they read none. */
+    String decryption(String template) {
+        Stream<String> observed = StateBackend.of(draft.spec())
+                .filter(backend -> backend.type().equals("s3"))
+                .map(backend -> backend.config().get("bucket"))
+                .stream();
+        Stream<String> remote = readInPlace()
+                .filter(it -> it.startsWith(S3))
+                .map(it -> it.substring(S3.length()).replaceFirst("(?s)/.*", ""));
+        // The names come from the repository, and go into HCL.
+        String arns = Stream.concat(observed, remote)
+                .filter(bucket -> bucket.matches("[-\\w.]+"))
+                .distinct()
+                .sorted()
+                .flatMap(bucket -> Stream.of(bucket, bucket + "/*"))
+                .map(it -> "  " + arnLine(it))
+                .collect(Collectors.joining());
+        return arns.isEmpty()
+                ? ""
+                : template.replace("@STACK@", draft.stack().name()).replace("@BUCKETS@\n", arns);
+    }
+
+    private static String arnLine(String resource) {
+        return "          \"arn:${data.aws_partition.current.partition}:s3:::" + resource + "\",\n";
     }
 
     Optional<String> warning() {

@@ -106,6 +106,29 @@ class SaferDefaultsTest {
         assertThat(policy.contains(":states/prod.tfstate")).isEqualTo(!observe);
     }
 
+    @Test
+    void a_plan_role_decrypts_a_remote_state_and_reads_the_item_of_a_data_source() throws IOException {
+        stack("items", "app", true);
+        stack("remote", "app", true);
+        Files.writeString(root.resolve("items/data.tf"), "data \"aws_dynamodb_table_item\" \"flag\" {}\n");
+        Files.writeString(root.resolve("remote/data.tf"), """
+                data "terraform_remote_state" "network" {
+                  backend = "s3"
+                  config  = { bucket = "network-states", key = "live/network.tfstate" }
+                }
+                """);
+        List<Adoption.DraftedStack> drafts = preview(false).drafts();
+        PlanRoleLimits items = new PlanRoleLimits(drafts.getFirst(), drafts);
+        String decryption = new PlanRoleLimits(drafts.getLast(), drafts).decryption(AwsModule.template("state.tf"));
+
+        assertThat(items.fill(AwsModule.template("limits.tf"))).doesNotContain("\"dynamodb:GetItem\"");
+        assertThat(items.decryption(AwsModule.template("state.tf"))).isEmpty();
+        assertThat(ConfigurationParser.parse("roles.tf", decryption)).isPresent();
+        assertThat(decryption)
+                .contains("kms:Decrypt", ":::network-states\"", ":::network-states/*\"")
+                .doesNotContain(":::states", "@");
+    }
+
     private static List<StackSpec> in(Stage stage, String account) {
         StackSpec spec = new StackSpec();
         spec.stage = stage;
