@@ -69,21 +69,25 @@ final class CopyFindings {
         Optional<Condition> copied = CopyHealth.condition(stack, CopyHealth.COPIED);
         if (copied.isEmpty()) {
             return Optional.of(Finding.warning(
-                    "the attestor has not copied the state of " + name + " yet",
-                    "if this lasts, read kubectl logs -n holdpoint-system deployment/attestor"));
+                            "the attestor has not copied the state of " + name + " yet",
+                            "if this lasts, read kubectl logs -n holdpoint-system deployment/attestor")
+                    .of(name, "the attestor has not copied the states of these stacks yet"));
         }
         if (!copied.get().getStatus().equals("True")) {
             return Optional.of(Finding.ill(
-                    name + ": " + copied.get().getMessage(), "correct the cause; the attestor retries by itself"));
+                            name + ": " + copied.get().getMessage(),
+                            "correct the cause; the attestor retries by itself")
+                    .of(name, copied.get().getMessage()));
         }
         return CopyHealth.condition(stack, CopyHealth.DRILL)
                 .filter(drill -> !drill.getStatus().equals("True"))
                 .map(drill -> {
                     String what = "the restore drill of " + name + " did not pass. " + drill.getMessage();
                     String remedy = "see docs/operate/disaster-recovery.md#restore-drills";
-                    return drill.getReason().equals(CopyHealth.REPLACED)
+                    Finding finding = drill.getReason().equals(CopyHealth.REPLACED)
                             ? Finding.warning(what, remedy)
                             : Finding.ill(what, remedy);
+                    return finding.of(name, "the restore drills of these stacks did not pass. " + drill.getMessage());
                 });
     }
 }

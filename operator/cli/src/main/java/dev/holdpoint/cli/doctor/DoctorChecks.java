@@ -3,7 +3,6 @@ package dev.holdpoint.cli.doctor;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.admission.canary.InstalledRules;
 import dev.holdpoint.admission.canary.ProbeRound;
-import dev.holdpoint.admission.canary.SecretReaders;
 import dev.holdpoint.admission.policy.NamespaceLabels;
 import dev.holdpoint.admission.policy.Profile;
 import dev.holdpoint.admission.policy.RuleText;
@@ -15,7 +14,6 @@ import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.kubernetes.KubeAdmissionHealth;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
-import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.retention.RetentionLease;
 import dev.holdpoint.settings.ApplyPreconditions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -35,8 +33,22 @@ public record DoctorChecks(KubernetesClient client, Clock clock) {
      * The result of one check.
      *
      * @param beforeProduction whether changes work although the check is not well, with less protection
+     * @param common present if other stacks can have the same finding
      */
-    public record Finding(boolean well, boolean beforeProduction, String what, Optional<String> remedy) {
+    public record Finding(
+            boolean well, boolean beforeProduction, String what, Optional<String> remedy, Optional<Common> common) {
+        /** @param what the finding in words that fit several stacks */
+        public record Common(String stack, String what) {}
+
+        private Finding(boolean well, boolean beforeProduction, String what, Optional<String> remedy) {
+            this(well, beforeProduction, what, remedy, Optional.empty());
+        }
+
+        /** The same, which is printed once for all stacks that have it, in these words. */
+        Finding of(String stack, String forSeveral) {
+            return new Finding(well, beforeProduction, what, remedy, Optional.of(new Common(stack, forSeveral)));
+        }
+
         /** Nothing is to be done. */
         public static Finding well(String what) {
             return new Finding(true, false, what, Optional.empty());
@@ -84,7 +96,7 @@ public record DoctorChecks(KubernetesClient client, Clock clock) {
         all.addAll(CopyFindings.of(client));
         all.addAll(VpcCniFindings.of(client));
         forges(all);
-        readers(all);
+        all.addAll(ReaderFindings.of(client));
         return all;
     }
 
@@ -163,28 +175,36 @@ public record DoctorChecks(KubernetesClient client, Clock clock) {
         for (InfrastructureStack stack : ClusterObjects.all(client, InfrastructureStack.class)) {
             String name = stack.getMetadata().getName();
             if (stack.getSpec().observes()) {
-                all.add(Finding.well(
-                        name + " only observes: its reviews are advice, and Holdpoint applies nothing to it"));
+                all.add(
+                        Finding.well(name
+                                        + " only observes: its reviews are advice, and Holdpoint applies nothing to it")
+                                .of(
+                                        name,
+                                        "these stacks only observe: their reviews are advice, and Holdpoint applies nothing to them"));
                 continue;
             }
             List<ChangePolicy> own = stack.getSpec().policies.stream()
                     .filter(signed::containsKey)
                     .map(signed::get)
                     .toList();
-            all.add(
-                    own.isEmpty()
-                            ? Finding.todo(
-                                    "no policy of " + name
-                                            + " pins the Holdpoint release, so an installer can replace it without signatures",
-                                    "pin the release as the last step before production (docs/security/release-pinning.md)")
-                            : preconditions
-                                    .problem(own)
-                                    .map(why -> Finding.ill(
-                                            name + ": " + why,
-                                            "look who upgraded Holdpoint, and sign for it if that was right"))
-                                    .orElseGet(() ->
-                                            Finding.well("people signed for the Holdpoint that applies to " + name)));
+            all.add(own.isEmpty() ? unpinned(name) : pinned(name, preconditions.problem(own)));
         }
+    }
+
+    static Finding unpinned(String stack) {
+        String rest = " pins the Holdpoint release, so an installer can replace it without signatures";
+        return Finding.todo(
+                        "no policy of " + stack + rest,
+                        "pin the release as the last step before production (docs/security/release-pinning.md)")
+                .of(stack, "no policy of these stacks" + rest);
+    }
+
+    static Finding pinned(String stack, Optional<String> problem) {
+        String signed = "people signed for the Holdpoint that applies to ";
+        return problem.map(why -> Finding.ill(
+                                stack + ": " + why, "look who upgraded Holdpoint, and sign for it if that was right")
+                        .of(stack, why))
+                .orElseGet(() -> Finding.well(signed + stack).of(stack, signed + "these stacks"));
     }
 
     static Finding readiness(KubernetesClient client, String name) {
@@ -225,23 +245,5 @@ public record DoctorChecks(KubernetesClient client, Clock clock) {
                 .filter(repository -> SettingsProblem.of(repository).isEmpty())
                 .forEach(repository -> all.addAll(ForgeFindings.of(
                         repository, clock.instant(), ForgeFindings.isOnlyObserved(repository, stacks))));
-    }
-
-    /** A read passes no gate: whoever is in these lists holds what the Secrets hold. */
-    private void readers(List<Finding> all) {
-        boolean closed = ClusterObjects.deployment(client, "operator")
-                .filter(it -> Installation.keysAreOutside(ClusterObjects.variable(it, Installation.KEYS)))
-                .isPresent();
-        SecretReaders readers = KubeFailure.of("read who may read Secrets", () -> new SecretReaders(client, closed));
-        readers.strangers()
-                .forEach((what, who) -> all.add(
-                        who.isEmpty()
-                                ? Finding.well("nobody but Holdpoint and Kubernetes itself reads " + what)
-                                : Finding.todo(
-                                        what + " can be read by " + String.join(", ", who),
-                                        what.equals(SecretReaders.IMPERSONATION)
-                                                ? "take the verb `impersonate` from them: who has it can be the attestor, or two people"
-                                                : "take `get`, `list` and `watch` of Secrets there from everybody who need not"
-                                                        + " know them")));
     }
 }

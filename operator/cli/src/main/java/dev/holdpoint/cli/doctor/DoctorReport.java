@@ -1,7 +1,10 @@
 package dev.holdpoint.cli.doctor;
 
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -48,13 +51,32 @@ public record DoctorReport(List<Finding> findings, boolean strict) {
                         : "`holdpoint doctor --strict` fails until each todo is done.\n");
     }
 
-    /** The selected findings with their remedies, in their own order. */
+    /** The selected findings with their remedies, in their own order. A finding of several stacks is printed once. */
     public String lines(Predicate<Finding> selected) {
-        return findings.stream()
+        Map<Block, List<Finding>> groups = findings.stream()
                 .filter(selected)
-                .map(it -> "%-4s %s\n".formatted(mark(it), it.what())
-                        + it.remedy().map(remedy -> "     → " + remedy + "\n").orElse(""))
+                .collect(Collectors.groupingBy(
+                        it -> new Block(
+                                mark(it), it.common().map(Finding.Common::what).orElse(it.what()), it.remedy()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        return groups.entrySet().stream()
+                .map(group -> group.getKey().text(group.getValue()))
                 .collect(Collectors.joining());
+    }
+
+    private record Block(String mark, String what, Optional<String> remedy) {
+        String text(List<Finding> members) {
+            List<String> stacks = members.stream()
+                    .flatMap(it -> it.common().stream())
+                    .map(Finding.Common::stack)
+                    .toList();
+            String said = stacks.size() > 1
+                    ? what + "\n     " + stacks.size() + " stacks: " + String.join(", ", stacks)
+                    : members.getFirst().what();
+            return "%-4s %s\n".formatted(mark, said)
+                    + remedy.map(it -> "     → " + it + "\n").orElse("");
+        }
     }
 
     private String mark(Finding finding) {

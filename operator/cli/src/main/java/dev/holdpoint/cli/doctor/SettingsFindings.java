@@ -113,9 +113,17 @@ public final class SettingsFindings {
                         id + " names " + missing + ", which does not exist",
                         "apply " + missing + ", or correct the name in the stack"))
                 .or(() -> SettingsProblem.of(object)
-                        .map(it ->
-                                Finding.ill(id + ": " + it.message(), it.cause().remedy())))
-                .orElseGet(() -> Finding.well(id + " is in force"));
+                        .map(it -> ofStack(
+                                object,
+                                Finding.ill(id + ": " + it.message(), it.cause().remedy()),
+                                it.message())))
+                .orElseGet(() -> ofStack(object, Finding.well(id + " is in force"), "these stacks are in force"));
+    }
+
+    private static Finding ofStack(HasMetadata object, Finding finding, String forSeveral) {
+        return object instanceof InfrastructureStack
+                ? finding.of(object.getMetadata().getName(), forSeveral)
+                : finding;
     }
 
     private static Finding unused(String id, CustomResource<?, ? extends SettingsStatus> object) {
