@@ -23,6 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +121,34 @@ class InstallCommandTest {
         Files.writeString(pc.folder.policy(), policy.replaceFirst("version: 1", "version: 2"));
         assertEnds(install("--dry-run"), 4, "30-policy.yaml", "signature");
         assertThat(temp.resolve("out")).isEmptyFile();
+    }
+
+    @Test
+    void a_dry_run_can_leave_the_settings_to_pull_requests() throws IOException {
+        assertEnds(install("--dry-run"), 0, "add --without-settings", "holdpoint settings move");
+        List<String> all = printedKinds();
+
+        assertEnds(
+                install("--dry-run", "--without-settings"),
+                0,
+                "--dry-run --only-settings | kubectl create -f -",
+                "holdpoint settings move");
+        List<String> synced = printedKinds();
+        assertEnds(install("--dry-run", "--only-settings"), 0, "");
+        List<String> once = printedKinds();
+
+        assertThat(once).containsOnly("ApproverRoster", "ChangePolicy", "DeletionGuard", "InfrastructureStack");
+        assertThat(synced).contains("Deployment", "ChangeRepository").doesNotContainAnyElementsOf(once);
+        assertThat(Stream.concat(synced.stream(), once.stream())).containsExactlyInAnyOrderElementsOf(all);
+        assertEnds(install("--without-settings"), 2, "pass --dry-run");
+    }
+
+    private List<String> printedKinds() throws IOException {
+        return Pattern.compile("(?m)^kind: \"?(\\w+)")
+                .matcher(Files.readString(temp.resolve("out")))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     @Test

@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,6 +61,15 @@ public final class InstallCommand extends CliCommand {
             names = "--dry-run",
             description = "print the manifests, without Secrets, for Argo CD or Flux; needs no cluster")
     private boolean dryRun;
+
+    @Option(
+            names = "--without-settings",
+            description =
+                    "with --dry-run: leave out the roster, policies, guards and stacks, which pull requests change")
+    private boolean withoutSettings;
+
+    @Option(names = "--only-settings", description = "with --dry-run: print only what --without-settings leaves out")
+    private boolean onlySettings;
 
     @Option(
             names = "--secrets",
@@ -93,6 +101,9 @@ public final class InstallCommand extends CliCommand {
 
     @Override
     protected int run() {
+        if ((withoutSettings || onlySettings) && (!dryRun || withoutSettings == onlySettings)) {
+            throw UserError.badInput("pass --dry-run with either --without-settings or --only-settings");
+        }
         InstallFolder folder = new InstallFolder(root);
         ChartValues values = folder.chartValues();
         FolderSettings settings = FolderSettings.read(folder.settings());
@@ -128,11 +139,15 @@ public final class InstallCommand extends CliCommand {
             terminal.note(
                     "The roster is not the pinned first one, so signatures cannot be checked without the cluster.");
         }
-        var yaml = new io.fabric8.kubernetes.client.utils.KubernetesSerialization();
-        String rest = Stream.concat(agents.stream(), settings.all(HasMetadata.class).stream())
-                .map(yaml::asYaml)
-                .collect(Collectors.joining());
-        StandardOutput.write(System.out, (chart.stripTrailing() + "\n" + rest).getBytes(StandardCharsets.UTF_8));
+        GitOpsManifests manifests = new GitOpsManifests(chart, agents, settings, new InstallFolder(root));
+        String text = onlySettings
+                ? manifests.onlySettings()
+                : withoutSettings ? manifests.withoutSettings() : manifests.all();
+        StandardOutput.write(System.out, text.getBytes(StandardCharsets.UTF_8));
+        if (onlySettings) {
+            return;
+        }
+        manifests.settingsSteps(withoutSettings).forEach(terminal::note);
         Path file = privateFolder(values).secrets();
         if (Files.exists(file)) {
             terminal.note("The Secrets are not included. Create them once: kubectl create -f " + ShellWord.of(file));

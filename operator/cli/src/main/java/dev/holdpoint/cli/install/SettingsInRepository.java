@@ -36,9 +36,7 @@ final class SettingsInRepository {
                                     && !it.getSpec().observes())) {
                 continue;
             }
-            String later = "to update " + spec.settingsPath + ", run this in a clone of " + spec.url
-                    + ": holdpoint settings move "
-                    + ShellWord.of(folder.root().toAbsolutePath().normalize());
+            String later = moveStep(spec, folder);
             try {
                 new CloneOptions()
                         .remote(terminal.user())
@@ -57,5 +55,10 @@ final class SettingsInRepository {
                 log.warn(e.getMessage() + "; " + later);
             }
         }
+    }
+
+    static String moveStep(RepositorySpec spec, InstallFolder folder) {
+        return "to update " + spec.settingsPath + ", run this in a clone of " + spec.url + ": holdpoint settings move "
+                + ShellWord.of(folder.root().toAbsolutePath().normalize());
     }
 }
