@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * Configures the operator SDK's leader election for a role, and adds two features that it lacks. The SDK checks its renew
  * deadline only between requests, so a request that hangs would let a leader outlive its Lease; this class watches the renewals
  * as an HTTP interceptor. The SDK also never releases the Lease, so each upgrade would wait for it to expire.
+ *
+ * <p>A replica counts as elected only once it has written the Lease. fabric8 before 7.7 announces a leader that merely reads its
+ * own name there, as a restarted container does, although the standby can still win the write.
  */
 final class LeaderElection implements Interceptor {
     static final Duration LEASE = Duration.ofSeconds(15);
@@ -36,7 +40,7 @@ final class LeaderElection implements Interceptor {
     private final String identity;
     private final LongSupplier nanos;
 
-    private volatile boolean elected;
+    private final CompletableFuture<Void> elected = new CompletableFuture<>();
     private volatile boolean deposed;
     private volatile long renewed;
 
@@ -61,25 +65,25 @@ final class LeaderElection implements Interceptor {
                 .withLeaseDuration(LEASE)
                 .withRenewDeadline(RENEW_DEADLINE)
                 .withRetryPeriod(RETRY)
-                .withLeaderCallbacks(new LeaderCallbacks(this::elected, () -> deposed = true, leader -> {}))
+                .withLeaderCallbacks(new LeaderCallbacks(() -> {}, () -> deposed = true, leader -> {}))
                 // The SDK's System.exit would block an orderly shutdown. The role exits when problem() has one.
                 .withExitOnStopLeading(false)
                 .build();
     }
 
-    private void elected() {
-        renewed = requested;
-        elected = true;
+    /** Blocks until this process has become the leader. */
+    void awaitElected() {
+        elected.join();
     }
 
     /** Whether this process has become the leader. It stays true when the Lease is lost. */
     boolean isElected() {
-        return elected;
+        return elected.isDone();
     }
 
     /** Why this process must stop at once; empty for a standby, and for a leader whose Lease is valid. */
     Optional<String> problem() {
-        if (elected && nanos.getAsLong() - renewed > RENEW_DEADLINE.toNanos()) {
+        if (isElected() && nanos.getAsLong() - renewed > RENEW_DEADLINE.toNanos()) {
             return Optional.of("could not renew the Lease " + lease + " for " + RENEW_DEADLINE.toSeconds() + " s");
         }
         return deposed ? Optional.of("lost the Lease " + lease) : Optional.empty();
@@ -100,6 +104,7 @@ final class LeaderElection implements Interceptor {
     public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
         if (response.isSuccessful() && !request.method().equals("GET") && isForLease(request)) {
             renewed = requested;
+            elected.complete(null);
         }
     }
 

@@ -212,7 +212,7 @@ public abstract class RoleCommand implements Callable<Integer> {
                 .withCloseClientOnStop(false)
                 .withLeaderElectionConfiguration(election.configuration())
                 .withMetrics(metrics.sdk())
-                .withExecutorService(ReconcileThreads.pool())
+                .withExecutorService(ReconcileThreads.pool(election))
                 .withCacheSyncTimeout(FIRST_LIST)
                 .withReconciliationTerminationTimeout(LAST_RECONCILES));
         // The SDK makes one store per class. Informers that share it take each other's new changes for old ones.

@@ -10,8 +10,18 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
+import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfigBuilder;
+import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +55,8 @@ class LeaderElectionTest {
                         .withNewSpec()
                         .withHolderIdentity(holder)
                         .withLeaseDurationSeconds(20)
+                        .withAcquireTime(ZonedDateTime.now(ZoneOffset.UTC))
+                        .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
                         .endSpec()
                         .build())
                 .create();
@@ -63,9 +75,8 @@ class LeaderElectionTest {
 
     @Test
     void a_leader_stops_before_its_lease_expires_unless_a_write_of_that_lease_succeeds() {
-        Lease own = lease("holdpoint-operator", "operator-a");
+        Lease own = client.resource(lease("holdpoint-operator", "operator-a")).update();
         Lease other = lease("holdpoint-canary", "canary");
-        sdk.onStartLeading();
         pass(10);
         client.resource(own).get();
         // A slow answer does not extend the Lease.
@@ -83,6 +94,46 @@ class LeaderElectionTest {
 
         assertThat(election.problem()).hasValue("could not renew the Lease holdpoint-operator for 12 s");
         assertThat(LeaderElection.LEASE).isGreaterThan(Duration.ofSeconds(13));
+    }
+
+    @Test
+    void a_restarted_leader_that_reads_its_own_name_works_only_once_it_has_written_the_lease() throws Exception {
+        Lease own = lease("holdpoint-operator", "operator-a");
+        ExecutorService reconciles = ReconcileThreads.pool(election);
+        kube.whenFailing(request -> request.startsWith("GET") ? 0 : 409);
+        CountDownLatch announced = new CountDownLatch(1);
+        CompletableFuture<?> elector = client.leaderElector()
+                .withConfig(new LeaderElectionConfigBuilder()
+                        .withName("test")
+                        .withLock(new LeaseLock(own.getMetadata(), "operator-a"))
+                        .withLeaseDuration(LeaderElection.LEASE)
+                        .withRenewDeadline(LeaderElection.RENEW_DEADLINE)
+                        .withRetryPeriod(Duration.ofMillis(100))
+                        .withLeaderCallbacks(new LeaderCallbacks(
+                                () -> {
+                                    sdk.onStartLeading();
+                                    announced.countDown();
+                                },
+                                () -> {},
+                                leader -> {}))
+                        .build())
+                .build()
+                .start();
+        try {
+            assertThat(announced.await(30, TimeUnit.SECONDS)).isTrue();
+            Future<Boolean> reconcile = reconciles.submit(election::isElected);
+
+            assertThatThrownBy(() -> reconcile.get(500, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+            assertThat(election.isElected()).isFalse();
+
+            elector.cancel(true);
+            kube.whenFailing(request -> 0);
+            client.resource(own).update();
+            assertThat(reconcile.get(30, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            elector.cancel(true);
+            reconciles.shutdown();
+        }
     }
 
     @Test
