@@ -62,6 +62,33 @@ class OnCallTest extends OnSharedInstallation {
         assertThat(ada.type("holdpoint doctor --stack " + stack)).contains("DNS");
     }
 
+    /** With cgroup v2, the kernel kills all processes of a container that runs out of memory. */
+    @Test
+    void a_killed_container_frees_the_lock_and_names_what_the_state_lacks() throws IOException {
+        takeStacks("kill");
+        String pull = propose("Three steps", THREE);
+        review(pull, "4 to add");
+        awaitComment(pull, "**Applying**", "In progress", "time_sleep.second");
+
+        ProcessHandle wrapper = applyPod().stream()
+                .filter(it -> PodProcesses.commandLine(it).contains("--as wrapper"))
+                .findFirst()
+                .orElseThrow();
+        List<ProcessHandle> container =
+                Stream.concat(Stream.of(wrapper), wrapper.descendants()).toList();
+        assertThat(container).as("the wrapper, the engine and a provider").hasSizeGreaterThan(2);
+        container.forEach(ProcessHandle::destroyForcibly);
+
+        String comment = awaitComment(pull, "**Failed**", "/holdpoint plan");
+        assertThat(comment.replaceAll("\\s+", " ")).contains("ran out of memory", "limits.engineMemoryMiB");
+
+        assertThat(found("(?s)These resources may exist without being in the state:\\s+```[a-z]*(.*?)```", comment))
+                .contains("terraform_data.first", "time_sleep.second")
+                .doesNotContain("terraform_data.third");
+        await("the lock is free", () -> state("lock").isEmpty());
+        verifyLedger();
+    }
+
     private void anApplyOutlasts(String role) throws IOException {
         takeStacks("kill");
         String pull = propose("A slow step", SLOW);

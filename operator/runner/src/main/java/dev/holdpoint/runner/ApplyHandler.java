@@ -12,6 +12,8 @@ import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.ports.state.StateHead;
 import dev.holdpoint.runner.ApplyMarks.Mark;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +34,7 @@ final class ApplyHandler implements RunHandler {
 
     private final RunPaths paths;
     private final ApplyMarks marks;
+    private final WrapperLock wrapper;
     private final ApplyGate gate;
     private final RetryingRunClient runClient;
     private final PrintStream log;
@@ -44,6 +47,7 @@ final class ApplyHandler implements RunHandler {
     private StateEndpoint endpoint;
     private final boolean again;
     private boolean handedOver;
+    private Optional<WrapperResult> reported = Optional.empty();
 
     ApplyHandler(
             Sidecar.Parts parts,
@@ -54,6 +58,7 @@ final class ApplyHandler implements RunHandler {
         this.finishLog = finishLog;
         this.paths = parts.paths();
         this.marks = new ApplyMarks(paths);
+        this.wrapper = new WrapperLock(paths);
         this.gate = gate;
         this.runClient = runClient;
         this.log = parts.log();
@@ -150,6 +155,9 @@ final class ApplyHandler implements RunHandler {
     }
 
     private Reply sayGo() {
+        if (wrapper.state() == WrapperLock.State.HELD) {
+            marks.leave(Mark.SAW_WRAPPER, "");
+        }
         if (!marks.leave(Mark.SAID_GO, "")) {
             return Reply.no("the apply was already started");
         }
@@ -175,6 +183,7 @@ final class ApplyHandler implements RunHandler {
         if (handedOver) {
             return Reply.done();
         }
+        reported = Optional.of(ended);
         progress.stop();
         boolean started = marks.has(Mark.SAID_GO);
         // The state goes before the log. The outcome gives the lock back, and with it the right to store either.
@@ -217,8 +226,8 @@ final class ApplyHandler implements RunHandler {
     }
 
     /**
-     * Nobody said how the engine ended. If it was never started, that is known and said. Else nothing is concluded here:
-     * the lock stays until the attestor has seen that the pod is gone.
+     * The pod ends without an outcome. The sidecar writes one if the engine never started, or if no process of it can be left.
+     * Otherwise the engine may still run, and the lock stays until the attestor has seen that the pod is gone.
      */
     @Override
     public synchronized void lastChance() {
@@ -232,10 +241,21 @@ final class ApplyHandler implements RunHandler {
         }
         if (!marks.has(Mark.SAID_GO) && mayHoldTheLock()) {
             finish(new ApplyOutcome.NothingDone("the pod ended before the engine was started"));
+        } else if (marks.has(Mark.SAID_GO) && engineIsGone()) {
+            ended(reported.orElseGet(() -> WrapperResult.killed(applyBegan() ? "apply" : "init")));
         } else if (marks.has(Mark.SAID_GO)) {
             errored.keep(endpoint, wasUnsaved());
-            log.println("The engine's container ended without a result. The lock stays until this pod is gone.");
+            log.println("The engine may still be running. The lock stays until this pod is gone.");
         }
+    }
+
+    private boolean engineIsGone() {
+        return marks.has(Mark.SAW_WRAPPER) && wrapper.state() == WrapperLock.State.FREE;
+    }
+
+    /** The wrapper creates the file for the events before it starts the engine. */
+    private boolean applyBegan() {
+        return endpoint.wasRead() || !Files.notExists(EngineFiles.output(paths, "apply"), LinkOption.NOFOLLOW_LINKS);
     }
 
     private ApplyOutcome judge(WrapperResult ended, ApplyJudgement.LeftBehind left) {

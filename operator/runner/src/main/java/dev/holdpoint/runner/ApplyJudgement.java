@@ -156,6 +156,10 @@ final class ApplyJudgement {
     }
 
     private static String why(WrapperResult ended, EngineReport report) {
-        return report.errors().stream().findFirst().map(Diagnostic::text).orElse(ended.text());
+        return report.errors().stream()
+                .findFirst()
+                .filter(any -> !ended.wasKilled())
+                .map(Diagnostic::text)
+                .orElse(ended.text());
     }
 }

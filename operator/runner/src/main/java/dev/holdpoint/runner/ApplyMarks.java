@@ -15,6 +15,8 @@ record ApplyMarks(RunPaths paths) {
         /** The gate was asked. The file contains the state's serial at that time. */
         ASKED,
         SAID_GO,
+        /** The sidecar saw the {@link WrapperLock} held. Without this, a free lock may only be one that the sandbox does not share. */
+        SAW_WRAPPER,
         /** The engine began a change before it had read the state under the lock. */
         BEGAN_EARLY
     }

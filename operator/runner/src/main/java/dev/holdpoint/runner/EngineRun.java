@@ -44,6 +44,7 @@ public final class EngineRun {
 
     private final RunPaths paths;
     private final EngineCommands commands;
+    private final WrapperLock lock;
     private final PrintStream log;
     private final Map<String, String> container;
     private final CountDownLatch over = new CountDownLatch(1);
@@ -58,6 +59,7 @@ public final class EngineRun {
         this.container = container;
         this.paths = paths;
         this.commands = new EngineCommands(paths, engine);
+        this.lock = new WrapperLock(paths);
         this.log = log;
     }
 
@@ -158,6 +160,7 @@ public final class EngineRun {
         }
         boolean apply = kind == RunKind.APPLY && !render;
         if (apply) {
+            holdLock();
             RunHandler.Reply leave = leave(told.sidecar());
             if (leave.code() != RunHandler.Reply.DONE) {
                 return WrapperResult.trouble("start", "not started: " + leave.text());
@@ -183,6 +186,15 @@ public final class EngineRun {
             RunConfig prepared = runConfig.withEnvironment(variables);
             applying = apply;
             return apply ? apply(prepared, told.sidecar()) : commands.plan(prepared);
+        }
+    }
+
+    private void holdLock() {
+        try {
+            lock.holdIfFirstProcess();
+        } catch (IOException e) {
+            log.println("Cannot lock a file in the pod (" + e.getMessage()
+                    + "). If this container is killed, the stack stays locked until the pod's credentials expire.");
         }
     }
 

@@ -20,6 +20,8 @@ record WrapperResult(String phase, int code, String trouble, boolean stalled) {
     /** In place of an exit code. */
     private static final int TIMED_OUT = -2;
 
+    private static final int KILLED = -3;
+
     /** The engine said it itself. */
     static WrapperResult by(String phase, int code) {
         return new WrapperResult(phase, code, "", false);
@@ -42,6 +44,20 @@ record WrapperResult(String phase, int code, String trouble, boolean stalled) {
                 TIMED_OUT,
                 "the engine's " + phase + " took longer than the stack's `limits.planSeconds`",
                 false);
+    }
+
+    /** The sidecar's stand-in for the report of a wrapper that ended without one. */
+    static WrapperResult killed(String phase) {
+        return new WrapperResult(
+                phase,
+                KILLED,
+                "the engine's container was killed, most likely because it ran out of memory"
+                        + " (raise the stack's `limits.engineMemoryMiB`)",
+                false);
+    }
+
+    boolean wasKilled() {
+        return code == KILLED;
     }
 
     boolean isTimeout() {

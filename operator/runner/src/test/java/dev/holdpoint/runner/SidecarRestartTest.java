@@ -267,6 +267,75 @@ class SidecarRestartTest {
         assertThat(stateStore.candidates).hasSize(1);
     }
 
+    @Test
+    void a_killed_container_ends_the_apply_with_its_cause_and_the_resources_that_the_state_lacks() throws IOException {
+        WrapperProcess wrapper = new WrapperProcess(paths);
+        try (wrapper) {
+            engineAtWork();
+        }
+        sidecar();
+
+        handler.lastChance();
+
+        assertThat(stateStore.isHeld()).isFalse();
+        assertThat(stateStore.outcomes)
+                .singleElement()
+                .isInstanceOfSatisfying(ApplyOutcome.PartlyDone.class, partly -> {
+                    assertThat(partly.why()).contains("out of memory", "limits.engineMemoryMiB");
+                    assertThat(partly.orphans()).containsExactlyInAnyOrder("a.done", "a.begun");
+                });
+    }
+
+    @Test
+    void a_container_that_was_killed_before_the_engines_apply_has_changed_nothing() throws IOException {
+        WrapperProcess wrapper = new WrapperProcess(paths);
+        try (wrapper) {
+            goSaid();
+        }
+
+        handler.lastChance();
+
+        assertThat(stateStore.outcomes).singleElement().isInstanceOf(ApplyOutcome.NothingDone.class);
+    }
+
+    @Test
+    void a_sidecar_that_ends_while_the_wrapper_lives_keeps_the_lock_even_if_the_lock_file_was_deleted()
+            throws IOException {
+        WrapperProcess wrapper = new WrapperProcess(paths);
+        try (wrapper) {
+            engineAtWork();
+
+            handler.lastChance();
+            Files.delete(paths.run().resolve("wrapper.lock"));
+            handler.lastChance();
+        }
+
+        assertThat(stateStore.isHeld()).isTrue();
+        assertThat(stateStore.outcomes).isEmpty();
+    }
+
+    @Test
+    void a_file_lock_that_the_sidecar_never_saw_held_proves_nothing() throws IOException {
+        new WrapperProcess(paths).close();
+        engineAtWork();
+
+        handler.lastChance();
+
+        assertThat(stateStore.isHeld()).isTrue();
+        assertThat(stateStore.outcomes).isEmpty();
+    }
+
+    private void engineAtWork() throws IOException {
+        goSaid();
+        endpoint.answer(request("GET", "", ""));
+        Files.writeString(EngineFiles.output(paths, "apply"), """
+                {"type":"apply_start","hook":{"resource":{"addr":"a.done"},"action":"create"}}
+                {"type":"apply_complete","hook":{"resource":{"addr":"a.done"},"action":"create"}}
+                {"type":"apply_start","hook":{"resource":{"addr":"a.begun"},"action":"create"}}
+                {"type":"diagnostic","diagnostic":{"severity":"error","summary":"An earlier error"}}
+                """);
+    }
+
     /** A companion of this pod: the first, or one more after a kill, which closes nothing. */
     private void sidecar() {
         PrintStream log = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
