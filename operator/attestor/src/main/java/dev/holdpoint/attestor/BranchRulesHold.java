@@ -8,6 +8,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import dev.holdpoint.ports.forge.Forge.UnmetRule.Kind;
@@ -149,7 +150,7 @@ record BranchRulesHold(Forges forges, Changes changes, Clock clock) implements A
     }
 
     private boolean hasNoEdits(ChangeContext context, Forge forge, Forge.PullRequest pull) {
-        return context.change().getSpec().source.pullRequest == null
+        return ChangeOrigin.pullRequest(context.change()).isEmpty()
                 && MergeRules.fetchHead(context, forge, pull)
                 && context.pullRequestCommits()
                         .pending(pull.headCommit())

@@ -13,6 +13,7 @@ import dev.holdpoint.core.ledger.ProviderPermission;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.Outcome;
@@ -125,7 +126,7 @@ record ProviderHold(Forges forges, Clock clock) implements ApplyHold {
 
     private static Stream<Long> pullRequests(InfrastructureChange change) {
         return Stream.concat(
-                        Optional.ofNullable(change.getSpec().source.pullRequest).map(it -> it.number).stream(),
+                        ChangeOrigin.pullRequest(change).map(it -> it.number()).stream(),
                         Optional.ofNullable(change.getStatus().pullRequest).map(it -> it.number).stream())
                 .distinct();
     }

@@ -3,7 +3,6 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
@@ -13,6 +12,7 @@ import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.BoundedCache;
@@ -186,17 +186,16 @@ final class ReviewReader {
         ObservedForge forge = observed(context.settings().repository());
         Supplier<List<ForgeReview>> reviews =
                 context.settings().countsReviews() ? Concurrently.start(() -> forge.reviews(number)) : List::of;
-        PullRequestSource source = context.change().getSpec().source.pullRequest;
-        if (source != null) {
-            poller.watch(context.change(), forge.source(), source.number);
-            Forge.PullRequest origin = forge.get(source.number).orElseThrow(() -> ended(source.number));
+        if (ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest source) {
+            poller.watch(context.change(), forge.source(), source.number());
+            Forge.PullRequest origin = forge.get(source.number()).orElseThrow(() -> ended(source.number()));
             Optional<RuntimeException> obstacle = new SourcePullRequestCheck(context, forge, changes).obstacle(origin);
             // The forge may be lagging, and no activity announces that it has caught up.
-            obstacle.ifPresent(any -> forge.forget(source.number));
+            obstacle.ifPresent(any -> forge.forget(source.number()));
             if (obstacle.isPresent() || !context.settings().countsReviews()) {
                 return new Reading(RoundReviews.recorded(context, plan), obstacle);
             }
-            if (source.number == number) {
+            if (source.number() == number) {
                 return new Reading(
                         new ReviewBinding(context, changes, forge, origin)
                                 .bind(withEarlier(context, forge, number, reviews.get()), plan),

@@ -1,6 +1,5 @@
 package dev.holdpoint.attestor;
 
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.api.StopStatus;
 import dev.holdpoint.core.approval.ApprovalStatement;
@@ -18,6 +17,7 @@ import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.BoundedCache;
@@ -145,8 +145,8 @@ final class StopRequests {
 
     /** The number in the status is the operator's word, and a comment on another pull request must stop nothing here. */
     private boolean showsChange(ChangeContext context, Forge forge, long number) {
-        PullRequestSource source = context.change().getSpec().source.pullRequest;
-        return (source != null && source.number == number)
+        return (ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest source
+                        && source.number() == number)
                 || forge.get(number)
                         .filter(pull -> RefNames.isOwn(pull.head())
                                 && new PlanHeads(context, changes).hasEdits(pull.headCommit()))

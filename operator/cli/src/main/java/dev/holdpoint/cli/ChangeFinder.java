@@ -2,13 +2,13 @@ package dev.holdpoint.cli;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -107,7 +107,7 @@ public record ChangeFinder(KubernetesClient client, String namespace) {
         Map<String, InfrastructureChange> revisions = new HashMap<>();
         forEach(change -> {
             Optional<Long> shown = status(change).map(it -> it.number);
-            Optional<Long> source = source(change).map(it -> it.number);
+            Optional<Long> source = ChangeOrigin.pullRequest(change).map(ChangeOrigin.PullRequest::number);
             if (shown.equals(Optional.of(pull.number())) || source.equals(Optional.of(pull.number()))) {
                 found.add(change);
             } else if (shown.isEmpty()
@@ -143,8 +143,8 @@ public record ChangeFinder(KubernetesClient client, String namespace) {
                 changes.stream().map(change -> change.getSpec().supersedes).collect(Collectors.toSet());
         List<InfrastructureChange> left = changes.stream()
                 .filter(change -> !superseded.contains(change.getMetadata().getName()))
-                .filter(change -> source(change)
-                        .map(it -> it.parent)
+                .filter(change -> ChangeOrigin.pullRequest(change)
+                        .flatMap(ChangeOrigin.PullRequest::parent)
                         .filter(parent -> uids.contains(parent.uid))
                         .isEmpty())
                 .toList();
@@ -161,11 +161,9 @@ public record ChangeFinder(KubernetesClient client, String namespace) {
     }
 
     private static int sequence(InfrastructureChange change) {
-        return source(change).map(it -> it.sequence).orElse(0);
-    }
-
-    private static Optional<PullRequestSource> source(InfrastructureChange change) {
-        return Optional.ofNullable(change.getSpec().source.pullRequest);
+        return ChangeOrigin.pullRequest(change)
+                .map(ChangeOrigin.PullRequest::sequence)
+                .orElse(0);
     }
 
     private static Optional<PullRequestStatus> status(InfrastructureChange change) {

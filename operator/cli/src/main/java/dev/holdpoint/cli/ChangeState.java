@@ -8,6 +8,7 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.Sentences;
@@ -75,7 +76,7 @@ public final class ChangeState {
 
     /** The command that hands a planned draft to reviewers; null for any other change. */
     public static String readyCommand(InfrastructureChange change) {
-        return change.getSpec().stillDraft() && change.getSpec().source.pullRequest == null && isDrafted(change)
+        return change.getSpec().stillDraft() && ChangeOrigin.pullRequest(change).isEmpty() && isDrafted(change)
                 ? CommandText.ready(ChangeIds.of(change).toString())
                 : null;
     }

@@ -259,9 +259,10 @@ final class ControllerRunApi implements RunApi {
                 .flatMap(state -> new StateView(state).current().stream())
                 .map(ports.stateStore()::bytes)
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (ChangeOperation.of(change).storesState()) {
-            states.add(ports.stateStore().uploaded(change.getSpec().stacks.getFirst(), change.getSpec().source.state));
-        }
+        ChangeOperation.of(change)
+                .storedState()
+                .ifPresent(state -> states.add(
+                        ports.stateStore().uploaded(change.getSpec().stacks.getFirst(), state)));
         // A discard of a missing object uploads nothing.
         states.removeIf(state -> state.length == 0);
         parts.reports().note(pod, driver.redacted(delivery, states, secrets.get(pod.job())));

@@ -1,6 +1,7 @@
 package dev.holdpoint.controller;
 
 import dev.holdpoint.core.flow.WaitReason;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -36,7 +37,7 @@ final class GroupMerger {
             return merge.get().outcome();
         }
         String pull = context.settings().repository().getSpec().url + " "
-                + context.change().getSpec().source.pullRequest.number;
+                + ChangeOrigin.pullRequest(context.change()).orElseThrow().number();
         if (!merging.add(pull)) {
             // A retry of the merger must not change the others' messages.
             return shared(pull, context)

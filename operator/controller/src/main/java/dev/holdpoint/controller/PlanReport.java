@@ -5,7 +5,6 @@ import dev.holdpoint.api.Counts;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PlanStatus;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.RefreshMode;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Origin;
@@ -16,6 +15,7 @@ import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.pullrequest.ShownPlan;
@@ -122,8 +122,8 @@ final class PlanReport {
 
     /** An ordinary pull request's other stacks may still be planned after this one. */
     private static List<String> uncovered(ControllerObservation seen, RoundSources sources) {
-        PullRequestSource pull = sources.change().getSpec().source.pullRequest;
-        List<String> stacks = pull != null && pull.parent == null
+        List<String> stacks = ChangeOrigin.of(sources.change()) instanceof ChangeOrigin.PullRequest pull
+                        && pull.parent().isEmpty()
                 ? List.of()
                 : seen.verifiedBranch()
                         .orElseThrow()

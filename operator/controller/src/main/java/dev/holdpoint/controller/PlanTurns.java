@@ -3,7 +3,6 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.QueueStatus;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ControllerSnapshot;
@@ -14,6 +13,7 @@ import dev.holdpoint.core.flow.QueueNeed;
 import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.Step;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.review.text.ChangeProgress;
@@ -308,7 +308,8 @@ final class PlanTurns {
     }
 
     private static String request(InfrastructureChange change) {
-        PullRequestSource pull = change.getSpec().source.pullRequest;
-        return pull == null ? uid(change) : change.getSpec().askedBy() + "#" + pull.number;
+        return ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest pull
+                ? change.getSpec().askedBy() + "#" + pull.number()
+                : uid(change);
     }
 }

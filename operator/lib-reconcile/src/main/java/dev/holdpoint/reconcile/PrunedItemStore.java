@@ -38,6 +38,7 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
             "spec.requester",
             "spec.source.pullRequest.parent.requester",
             "spec.source.pullRequest.number",
+            "spec.source.pullRequest.sequence",
             "status.branch.changeCommit",
             "status.phase",
             "status.nextActor",
@@ -82,6 +83,7 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
         if (whole.source != null && whole.source.pullRequest != null) {
             PullRequestSource pull = new PullRequestSource();
             pull.number = whole.source.pullRequest.number;
+            pull.sequence = whole.source.pullRequest.sequence;
             if (whole.source.pullRequest.parent != null) {
                 pull.parent = new ParentChange();
                 pull.parent.requester = whole.askedBy();

@@ -2,9 +2,9 @@ package dev.holdpoint.retention;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.ports.change.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.change.PlanScopes;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -59,11 +59,11 @@ final class ChangeExpiry {
             boolean closes) {
         static Seen of(InfrastructureChange change) {
             ObjectMeta meta = change.getMetadata();
-            PullRequestSource source = change.getSpec().source.pullRequest;
-            Origin origin = source != null
+            Optional<ChangeOrigin.PullRequest> source = ChangeOrigin.pullRequest(change);
+            Origin origin = source.isPresent()
                     ? new Origin.PullRequest(Objects.requireNonNullElse(meta.getLabels(), Map.<String, String>of())
                             .getOrDefault(PULL_REQUEST, meta.getUid()))
-                    : change.getSpec().source.unapplied != null
+                    : ChangeOrigin.of(change) instanceof ChangeOrigin.Unapplied
                             ? new Origin.Unapplied(change.getSpec().stacks.getFirst())
                             : new Origin.Alone();
             return new Seen(
@@ -74,8 +74,8 @@ final class ChangeExpiry {
                     Instant.parse(meta.getCreationTimestamp()),
                     finishedAt(change),
                     origin,
-                    source == null ? 0 : source.sequence,
-                    source != null && closesSource(change));
+                    source.map(ChangeOrigin.PullRequest::sequence).orElse(0),
+                    source.filter(it -> closesSource(change, it)).isPresent());
         }
     }
 
@@ -99,13 +99,13 @@ final class ChangeExpiry {
     }
 
     /** The state of a linked pull request says nothing about its source, unless it was merged. */
-    private static boolean closesSource(InfrastructureChange change) {
+    private static boolean closesSource(InfrastructureChange change, ChangeOrigin.PullRequest source) {
         return Optional.ofNullable(change.getStatus())
                 .map(status -> status.pullRequest)
                 .filter(pull -> pull.state == PullRequestState.Merged
                         || (pull.state == PullRequestState.Closed
                                 && !Boolean.TRUE.equals(pull.linked)
-                                && change.getSpec().source.pullRequest.command == null))
+                                && source.command().isEmpty()))
                 .isPresent();
     }
 

@@ -7,6 +7,7 @@ import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StoredSecret;
 import dev.holdpoint.ports.Pages;
 import dev.holdpoint.ports.change.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeOperation;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Comparator;
@@ -40,8 +41,8 @@ final class ExpiredVersions {
                     (ListOptions page) -> client.resources(InfrastructureChange.class)
                             .inAnyNamespace()
                             .list(page),
-                    change -> Optional.ofNullable(change.getSpec().source)
-                            .map(source -> source.state)
+                    change -> ChangeOperation.of(change)
+                            .storedState()
                             .filter(state -> !ChangeObservation.of(change).recorded())
                             .ifPresent(state -> named.addAll(state.secrets)));
             return named;

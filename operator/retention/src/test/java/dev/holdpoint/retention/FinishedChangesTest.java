@@ -74,6 +74,7 @@ class FinishedChangesTest {
         return showing(state).andThen(change -> {
             change.getMetadata().setLabels(Map.of("holdpoint.dev/pull-request", "repo-" + pull));
             change.getSpec().source.pullRequest = new PullRequestSource();
+            change.getSpec().source.pullRequest.number = 1L;
             change.getSpec().source.pullRequest.sequence = sequence;
         });
     }

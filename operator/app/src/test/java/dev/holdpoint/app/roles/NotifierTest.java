@@ -426,6 +426,8 @@ class NotifierTest {
         change.getMetadata().setLabels(Map.of(ChangeGroup.LABEL, "infra-7"));
         change.getSpec().stacks = List.of(stack);
         change.getSpec().source.pullRequest = new PullRequestSource();
+        change.getSpec().source.pullRequest.number = 1L;
+        change.getSpec().source.pullRequest.sequence = 1;
         change.getSpec().source.pullRequest.stacks = List.of("dev", "prod");
         client.resource(change).create();
     }

@@ -1,5 +1,6 @@
 package dev.holdpoint.attestor.versions;
 
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.reconcile.Changes;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,9 +25,7 @@ record OpenChangeReferences(Set<String> secrets, Optional<Instant> since) {
         Stream.concat(Stream.of(stack), readers.stream())
                 .forEach(name -> changes.eachOpen(name, change -> {
                     created.add(Instant.parse(change.getMetadata().getCreationTimestamp()));
-                    Optional.ofNullable(change.getSpec().source)
-                            .map(source -> source.state)
-                            .ifPresent(state -> secrets.addAll(state.secrets));
+                    ChangeOperation.of(change).storedState().ifPresent(state -> secrets.addAll(state.secrets));
                 }));
         return new OpenChangeReferences(secrets, created.stream().min(Comparator.naturalOrder()));
     }

@@ -76,8 +76,7 @@ final class PlanOrigin {
                     Optional.empty(),
                     Requested.PROPOSAL,
                     change.map(PlanScopes::of).orElse(PlanScope.WHOLE),
-                    change.map(it -> it.source != null
-                                    && !(ChangeOrigin.ofSource(it.source) instanceof ChangeOrigin.Base))
+                    change.map(it -> !(ChangeOrigin.of(it) instanceof ChangeOrigin.Base))
                             .orElse(true),
                     () -> sources.flatMap(it -> it.baseTree()
                                     .map(before -> StaticScan.edited(before, it.tree(), it.stack(), replaced)))

@@ -1,14 +1,13 @@
 package dev.holdpoint.cli.follow;
 
-import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FeedbackStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.ParentChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.VoteStatus;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -64,21 +63,19 @@ final class ChangeFeedback {
         if (!isRejected(change)) {
             return Optional.empty();
         }
-        ChangeSource source = change.getSpec().source;
-        String how;
-        if (source.pullRequest != null) {
-            ParentChange parent = source.pullRequest.parent;
-            how = parent == null
-                    ? "push to the pull request's branch."
-                    : "revise " + ChangeIds.of(parent) + ", which it is a part of.";
-        } else if (source.git != null && source.git.commit == null) {
-            how = "push to " + source.git.ref + ".";
-        } else if (source.files != null) {
-            how = "edit the files and run `holdpoint propose --supersedes " + ChangeIds.of(change) + "`.";
-        } else {
-            return Optional.empty();
-        }
-        return Optional.of("To revise the change, " + how
+        Optional<String> revise = switch (ChangeOrigin.of(change)) {
+            case ChangeOrigin.PullRequest pull ->
+                Optional.of(pull.parent()
+                        .map(parent -> "revise " + ChangeIds.of(parent) + ", which it is a part of.")
+                        .orElse("push to the pull request's branch."));
+            case ChangeOrigin.Branch(var git) ->
+                git.commit == null ? Optional.of("push to " + git.ref + ".") : Optional.empty();
+            case ChangeOrigin.Files inline ->
+                Optional.of("edit the files and run `holdpoint propose --supersedes " + ChangeIds.of(change) + "`.");
+            case ChangeOrigin.Unapplied unapplied -> Optional.empty();
+            case ChangeOrigin.Base base -> Optional.empty();
+        };
+        return revise.map(how -> "To revise the change, " + how
                 + (change.getStatus().pullRequest == null ? "" : " The revision continues on the same pull request.")
                 + " The person who rejected must approve it, or others must overrule them.");
     }

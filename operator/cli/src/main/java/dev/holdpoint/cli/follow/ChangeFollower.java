@@ -3,7 +3,6 @@ package dev.holdpoint.cli.follow;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterObjects;
@@ -17,6 +16,7 @@ import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,7 +129,6 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
     /** Hands a draft to reviewers. Safe to repeat. The API server decides who may. */
     public void markReady(InfrastructureChange found) {
         ChangeId change = ChangeIds.of(found);
-        PullRequestSource pull = found.getSpec().source.pullRequest;
         if (found.getSpec().withdrawal != null || ChangeStanding.of(found) == ChangeStanding.closed) {
             throw UserError.refused(change + " has ended ("
                     + (found.getSpec().withdrawal != null ? "withdrawn" : ChangeState.message(found))
@@ -138,13 +137,13 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
         if (!found.getSpec().stillDraft()) {
             return;
         }
-        if (pull != null) {
+        if (ChangeOrigin.of(found) instanceof ChangeOrigin.PullRequest pull) {
             throw UserError.badInput(
-                    pull.parent == null
-                            ? change + " follows pull request " + pull.number
+                    pull.parent().isEmpty()
+                            ? change + " follows pull request " + pull.number()
                                     + "; mark that as ready for review on the forge"
-                            : change + " is one stack's part of " + ChangeIds.of(pull.parent)
-                                    + "; mark that change ready");
+                            : change + " is one stack's part of "
+                                    + ChangeIds.of(pull.parent().get()) + "; mark that change ready");
         }
         ClusterObjects.merge(client, "mark " + change + " ready", found, Map.of("spec", Map.of("draft", false)));
     }

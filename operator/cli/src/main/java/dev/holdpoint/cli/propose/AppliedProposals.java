@@ -5,7 +5,6 @@ import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
@@ -15,6 +14,7 @@ import dev.holdpoint.core.text.NameList;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.change.PlanScopes;
 import dev.holdpoint.review.text.Sentences;
 import java.nio.charset.StandardCharsets;
@@ -81,9 +81,9 @@ record AppliedProposals(WorkingTree tree, StateClient cluster, String namespace,
 
     /** A split change is applied by its members, each of which takes some of its files. */
     private Stream<Applied> applies(InfrastructureChange proposal) {
-        List<FileEditSpec> files = proposal.getSpec().source.files;
+        List<FileEditSpec> files = ChangeOrigin.of(proposal).files();
         ChangeStatus status = proposal.getStatus();
-        if (files == null || status == null) {
+        if (files.isEmpty() || status == null) {
             return Stream.empty();
         }
         Stream<InfrastructureChange> parts = status.members == null
@@ -102,8 +102,8 @@ record AppliedProposals(WorkingTree tree, StateClient cluster, String namespace,
     }
 
     private static boolean takes(InfrastructureChange part, FileEditSpec file) {
-        PullRequestSource pull = part.getSpec().source.pullRequest;
-        return pull == null || (pull.paths != null && pull.paths.contains(file.path));
+        return !(ChangeOrigin.of(part) instanceof ChangeOrigin.PullRequest pull)
+                || pull.paths().contains(file.path);
     }
 
     /** An edit is kept if merging it into the checkout's file changes nothing. A file that equals the base branch's hides nothing. */
@@ -122,7 +122,8 @@ record AppliedProposals(WorkingTree tree, StateClient cluster, String namespace,
         if (Arrays.equals(proposed, current)) {
             return true;
         }
-        byte[] ancestor = Optional.ofNullable(applied.proposal().getSpec().source.baseCommit)
+        byte[] ancestor = ChangeOrigin.of(applied.proposal())
+                .baseCommit()
                 .or(() -> tree.forkFrom(base))
                 .flatMap(fork -> tree.contentAt(fork, file.path))
                 .orElse(new byte[0]);

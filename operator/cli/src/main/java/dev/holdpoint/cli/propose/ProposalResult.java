@@ -10,6 +10,7 @@ import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;
@@ -59,9 +60,7 @@ record ProposalResult(
                 ChangeIds.of(change).toString(),
                 spec.stacks.getFirst(),
                 spec.supersedes,
-                spec.source.files == null
-                        ? List.of()
-                        : spec.source.files.stream().map(file -> file.path).toList(),
+                ChangeOrigin.of(spec).files().stream().map(file -> file.path).toList(),
                 leftOut,
                 ChangeState.phase(change),
                 status.summary,

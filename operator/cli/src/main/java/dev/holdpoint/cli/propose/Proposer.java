@@ -8,7 +8,6 @@ import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.cli.ChangeFinder;
 import dev.holdpoint.cli.ChangeState;
@@ -22,6 +21,7 @@ import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeObservation;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.change.PlanScopes;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -127,7 +127,7 @@ public final class Proposer {
         if (!request.separate()) {
             new ChangeFinder(client, namespace).forEach(change -> {
                 if (isRefused(change)
-                        && Boolean.TRUE.equals(change.getSpec().source.reapply)
+                        && ChangeOrigin.of(change).reapply()
                         && change.getMetadata().getNamespace().equals(namespace)
                         && change.getSpec().stacks.contains(request.stack())
                         && PlanScopes.of(change.getSpec()).equals(request.scope())
@@ -162,13 +162,13 @@ public final class Proposer {
     /** Supersedes this change, whichever branch it was proposed from. */
     public Opened revise(InfrastructureChange earlier) {
         String name = earlier.getMetadata().getName();
-        PullRequestSource pull = earlier.getSpec().source.pullRequest;
-        if (pull != null) {
+        if (ChangeOrigin.of(earlier) instanceof ChangeOrigin.PullRequest pull) {
             throw UserError.badInput(
-                    pull.parent == null
-                            ? name + " comes from the branch of pull request " + pull.number
+                    pull.parent().isEmpty()
+                            ? name + " comes from the branch of pull request " + pull.number()
                                     + "; push to that branch to revise it"
-                            : name + " is one stack's part of " + ChangeIds.of(pull.parent) + "; revise that change");
+                            : name + " is one stack's part of "
+                                    + ChangeIds.of(pull.parent().get()) + "; revise that change");
         }
         if (!earlier.getSpec().requester.equals(cluster.user())) {
             throw UserError.badInput(name + " belongs to another requester; propose a change of your own");
@@ -178,7 +178,7 @@ public final class Proposer {
                     + " is withdrawn, being applied, merged or over, so it cannot be revised; propose a new change");
         }
         String stack = earlier.getSpec().stacks.getFirst();
-        return Boolean.TRUE.equals(earlier.getSpec().source.reapply)
+        return ChangeOrigin.of(earlier).reapply()
                 ? reapply(stack, Optional.of(earlier))
                 : propose(stack, Optional.of(earlier));
     }
@@ -246,7 +246,7 @@ public final class Proposer {
                 : StackChoice.withRootsOf(
                         StackChoice.named(stacks, stackName),
                         stacks,
-                        revised.map(it -> it.getSpec().source.files).orElse(List.of()).stream()
+                        revised.map(it -> ChangeOrigin.of(it).files()).orElse(List.of()).stream()
                                 .map(file -> file.path)
                                 .toList());
         InfrastructureStack stack = chosen.getFirst();

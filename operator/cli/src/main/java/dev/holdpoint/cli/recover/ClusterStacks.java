@@ -11,6 +11,7 @@ import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOperation;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +83,7 @@ record ClusterStacks(KubernetesClient client, History history, Consumer<String> 
                     && status.approval != null
                     && entry.order.equals(status.approval.order)
                     && !change.getSpec().appliesInPart()
-                    && change.getSpec().source.state == null) {
+                    && !ChangeOperation.of(change).storesState()) {
                 entry.appliedCommit = status.branch.changeCommit;
                 entry.mergeCommit = status.outcome == null ? null : status.outcome.merged;
                 return ", which applied " + ChangeIds.of(change) + " (commit " + entry.appliedCommit + ")"

@@ -134,7 +134,7 @@ public final class ImportBatch {
         if (earlier == null) {
             return new StateImport(stack, request.namespace(), null, request.reason()).open(cluster, state);
         }
-        if (!state.digest().equals(earlier.getSpec().source.state.digest)) {
+        if (!state.digest().equals(ChangeOperation.of(earlier).storedState().orElseThrow().digest)) {
             throw UserError.refused(
                     "its open import has another state. If something still applies with the old state, stop it. The requester then runs: holdpoint cancel "
                             + ChangeIds.of(earlier) + request.clusterFlags());

@@ -184,6 +184,8 @@ final class UnpulledCheckoutTest {
         member.setSpec(server.client().getKubernetesSerialization().clone(parent.getSpec()));
         member.getSpec().source.files.removeFirst();
         member.getSpec().source.pullRequest = new PullRequestSource();
+        member.getSpec().source.pullRequest.number = 1L;
+        member.getSpec().source.pullRequest.sequence = 1;
         member.getSpec().source.pullRequest.paths = List.of("shop/b.tf");
         merge(server.client().resource(member).create());
         MemberStatus entry = new MemberStatus();

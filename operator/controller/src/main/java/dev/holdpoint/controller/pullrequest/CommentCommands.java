@@ -10,6 +10,7 @@ import dev.holdpoint.core.flow.pullrequest.CommandProblem;
 import dev.holdpoint.core.flow.pullrequest.PlanCommand;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
 import dev.holdpoint.ports.Lagging;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -85,8 +86,8 @@ final class CommentCommands {
         private List<CommentCommand> fresh() {
             long known = changes.stream()
                     .findFirst()
-                    .map(it -> it.getSpec().source.pullRequest)
-                    .map(source -> source.command)
+                    .flatMap(ChangeOrigin::pullRequest)
+                    .flatMap(ChangeOrigin.PullRequest::command)
                     .orElse(0L);
             List<CommentCommand> fresh =
                     all.stream().filter(command -> command.id() > known).toList();

@@ -46,12 +46,12 @@ final class FailedChanges {
         boolean authorsKnown = approval != null && !approval.approvers.isEmpty();
         return (change.getStatus().phase == Phase.Failed || PlanScopes.isAppliedInPart(change))
                 && switch (ChangeOrigin.of(change)) {
-                    case ChangeOrigin.Files(var files) -> true;
+                    case ChangeOrigin.Files inline -> true;
                     case ChangeOrigin.Branch(var git) -> authorsKnown;
-                    case ChangeOrigin.PullRequest(var pull) -> false;
-                    case ChangeOrigin.Unapplied() -> false;
-                    case ChangeOrigin.Base() ->
-                        !ChangeOperation.of(change).storesState() && change.getSpec().source.reapply == null;
+                    case ChangeOrigin.PullRequest pull -> false;
+                    case ChangeOrigin.Unapplied unapplied -> false;
+                    case ChangeOrigin.Base(var reapply) ->
+                        !ChangeOperation.of(change).storesState() && !reapply;
                 };
     }
 

@@ -4,12 +4,12 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.CombinedStatement;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,12 +29,12 @@ import java.util.stream.Stream;
  */
 record GroupDisplay(PullRequestDisplay display, ProgressThrottle throttle) {
 
-    private static PullRequestSource source(ChangeContext context) {
-        return context.change().getSpec().source.pullRequest;
+    private static ChangeOrigin.PullRequest source(ChangeContext context) {
+        return ChangeOrigin.pullRequest(context.change()).orElseThrow();
     }
 
     static int followUp(InfrastructureChange change) {
-        return Objects.requireNonNullElse(change.getSpec().source.pullRequest.followUp, 0);
+        return ChangeOrigin.pullRequest(change).orElseThrow().followUp();
     }
 
     /** Whether every stack has its plan and none is a draft, so that one review covers them all. */
@@ -105,7 +104,7 @@ record GroupDisplay(PullRequestDisplay display, ProgressThrottle throttle) {
         if (!group.applied().isEmpty() && !group.unappliedStacks().isEmpty()) {
             display.notice(
                     forge,
-                    source(context).number,
+                    source(context).number(),
                     text(context, forge, group, "").comment(forge.commentLimit()));
         }
     }
@@ -131,7 +130,7 @@ record GroupDisplay(PullRequestDisplay display, ProgressThrottle throttle) {
                 .filter(any -> followUp == 0)
                 .map(parent -> PullRequestText.marker(parent.uid))
                 .orElse(GroupText.marker(followUp));
-        return new GroupText(marker, followUp, source(context).commit, sections);
+        return new GroupText(marker, followUp, source(context).commit(), sections);
     }
 
     /** @param planned whether all stacks have their plans. A review of a page with only some of them would count for all. */

@@ -7,6 +7,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.change.PlanScopes;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.Phases;
@@ -65,7 +66,7 @@ record IntakeSubject(
     Optional<IntakeSnapshot.Latest> latest() {
         return last().map(last -> new IntakeSnapshot.Latest(
                 ChangeGroup.isMember(last),
-                last.getSpec().source.pullRequest.commit.equals(source),
+                ChangeOrigin.pullRequest(last).orElseThrow().commit().equals(source),
                 isBeingApplied(),
                 changes().stream().allMatch(IntakeSubject::isAbandoned),
                 changes().stream().flatMap(it -> Withdrawals.of(it).stream()).toList(),

@@ -3,7 +3,6 @@ package dev.holdpoint.controller.pullrequest;
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MergeMode;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
@@ -16,6 +15,7 @@ import dev.holdpoint.core.flow.pullrequest.MergeSnapshot.Method;
 import dev.holdpoint.core.flow.pullrequest.OtherEdits;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import dev.holdpoint.ports.git.CommitDraft;
@@ -160,9 +160,7 @@ final class MergeObserver {
 
     /** A head that is too large has other edits. One that is missing may come back. */
     private Content withoutHead() {
-        PullRequestSource source = context.change().getSpec().source.pullRequest;
-        if (PlanHeads.isOnSource(context.change())
-                && context.repository().bring(context.refs(), source.ref) instanceof UntrustedRef.Missing(var why)) {
+        if (PlanHeads.isOnSource(context.change()) && bringSource(context) instanceof UntrustedRef.Missing(var why)) {
             throw new Unavailable("applied, but the pull request's head cannot be read: " + why);
         }
         return new Content.Unapplied();
@@ -212,11 +210,11 @@ final class MergeObserver {
 
     /** The heads of the pull requests that a pushed merge leaves with nothing to apply or to merge. */
     List<String> completeHeads() {
-        PullRequestSource source = context.change().getSpec().source.pullRequest;
-        Optional<String> linked = source == null || PlanHeads.isOnSource(context.change())
-                ? Optional.empty()
-                : sourceHead(context)
-                        .filter(it -> context.pullRequestCommits().source(it).equals(source.commit) && isCovered(it));
+        Optional<String> linked = ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest source
+                        && !PlanHeads.isOnSource(context.change())
+                ? sourceHead(context)
+                        .filter(it -> context.pullRequestCommits().source(it).equals(source.commit()) && isCovered(it))
+                : Optional.empty();
         return Stream.concat(head.filter(this::isComplete).stream(), linked.stream())
                 .toList();
     }
@@ -260,9 +258,13 @@ final class MergeObserver {
     }
 
     private static Optional<String> sourceHead(ChangeContext context) {
-        return context.repository().bring(context.refs(), context.change().getSpec().source.pullRequest.ref)
-                        instanceof UntrustedRef.Here(var head)
-                ? Optional.of(head)
-                : Optional.empty();
+        return bringSource(context) instanceof UntrustedRef.Here(var head) ? Optional.of(head) : Optional.empty();
+    }
+
+    private static UntrustedRef bringSource(ChangeContext context) {
+        return context.repository()
+                .bring(
+                        context.refs(),
+                        ChangeOrigin.pullRequest(context.change()).orElseThrow().ref());
     }
 }

@@ -3,7 +3,6 @@ package dev.holdpoint.controller.pullrequest;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.controller.pullrequest.CommentCommands.Discussion;
 import dev.holdpoint.core.change.RefNames;
@@ -66,7 +65,7 @@ final class PullRequestObserver {
     private final PullRequestDependencies parts;
     private final Revisions revisions;
     private final InfrastructureChange change;
-    private final PullRequestSource source;
+    private final Optional<ChangeOrigin.PullRequest> source;
     private final long number;
     private final LazyFact<Optional<InfrastructureChange>> older;
 
@@ -76,14 +75,14 @@ final class PullRequestObserver {
 
         this.forge = forge;
         this.change = loaded.change();
-        this.source = change.getSpec().source.pullRequest;
+        this.source = ChangeOrigin.pullRequest(change);
         boolean onSource = PlanHeads.isOnSource(change);
-        Optional<Long> known = onSource ? Optional.of(source.number) : Revisions.number(change);
+        Optional<Long> known = onSource ? source.map(ChangeOrigin.PullRequest::number) : Revisions.number(change);
         this.number = known.orElse(0L);
         Optional<Forge.PullRequest> found = known.flatMap(this::read);
         this.context = withMerge(loaded, found);
         this.pull = found.filter(this::keptItsNumber);
-        this.linkedSource = source != null && !onSource && known.isPresent() ? read(source.number) : Optional.empty();
+        this.linkedSource = source.filter(any -> !onSource && known.isPresent()).flatMap(it -> read(it.number()));
         this.older = new LazyFact<>(() -> revisions.toContinue(change).filter(it -> !isRetried(it)));
         this.inherited = new LazyFact<>(() -> older.get()
                 .flatMap(Revisions::number)
@@ -210,17 +209,17 @@ final class PullRequestObserver {
     }
 
     private PullRequestKind kind() {
-        if (PlanHeads.isOnSource(change)) {
-            return new PullRequestKind.Source(ChangeGroup.isMember(change), parent());
-        }
-        if (source != null) {
-            return new PullRequestKind.Linked(
-                    view(source.number, linkedSource),
-                    new LazyFact<>(() -> linkedSource.orElseThrow().headCommit().equals(source.commit)
-                            && context.pullRequestCommits()
-                                    .pending(source.commit)
-                                    .filter(Set::isEmpty)
-                                    .isPresent()));
+        if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest origin) {
+            return PlanHeads.isOnSource(change)
+                    ? new PullRequestKind.Source(origin.isGrouped(), parent())
+                    : new PullRequestKind.Linked(
+                            view(origin.number(), linkedSource),
+                            new LazyFact<>(() ->
+                                    linkedSource.orElseThrow().headCommit().equals(origin.commit())
+                                            && context.pullRequestCommits()
+                                                    .pending(origin.commit())
+                                                    .filter(Set::isEmpty)
+                                                    .isPresent()));
         }
         if (ParentChanges.isSplit(change)) {
             return new PullRequestKind.Split(
@@ -280,8 +279,9 @@ final class PullRequestObserver {
         if (!PlanHeads.isOnSource(change)) {
             return heads.hasEdits(head);
         }
-        return head.equals(source.commit)
-                || (context.repository().holding(context.refs(), source.ref, head) instanceof UntrustedRef.Here
+        ChangeOrigin.PullRequest origin = source.orElseThrow();
+        return head.equals(origin.commit())
+                || (context.repository().holding(context.refs(), origin.ref(), head) instanceof UntrustedRef.Here
                         && heads.hasEdits(head));
     }
 
@@ -326,13 +326,14 @@ final class PullRequestObserver {
     }
 
     private boolean hasNewer() {
-        if (source == null) {
+        if (source.isEmpty()) {
             return parts.sources().last(context, number).isPresent();
         }
         return parts.sources()
-                .last(context, source.number)
+                .last(context, source.get().number())
                 .filter(last -> ChangeGroup.isMember(change)
-                        ? !last.getSpec().source.pullRequest.sequence.equals(source.sequence)
+                        ? ChangeOrigin.pullRequest(last).orElseThrow().sequence()
+                                != source.get().sequence()
                         : !last.getMetadata().getUid().equals(context.uid()))
                 .isPresent();
     }

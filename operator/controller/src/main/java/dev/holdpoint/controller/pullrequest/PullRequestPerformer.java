@@ -2,7 +2,6 @@ package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.controller.pullrequest.NeutralCommits.Pushed;
@@ -14,6 +13,7 @@ import dev.holdpoint.core.flow.pullrequest.PullRequestFlow;
 import dev.holdpoint.core.flow.pullrequest.PullRequestStep;
 import dev.holdpoint.core.flow.pullrequest.Reply;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -161,15 +161,15 @@ final class PullRequestPerformer {
                 done(() -> parts.display()
                         .notice(
                                 forge,
-                                source().number,
+                                source().number(),
                                 PullRequestNotices.linked(
                                         context.stack(), text().summary(), recorded().number, recorded().url)));
             case SET_SOURCE_STATUS ->
                 status(
                         seen.linkedSource.orElseThrow(),
-                        source().commit,
+                        source().commit(),
                         new Forge.CommitStatus(PullRequestDisplay.state(change), text().summary(), recorded().url));
-            case CLOSE_SOURCE -> done(() -> forge.close(source().number));
+            case CLOSE_SOURCE -> done(() -> forge.close(source().number()));
             case FINISH_COMMENT -> once(Reply.class, action, () -> done(this::finishComment));
             case CLOSE -> done(() -> forge.close(pull().number()));
         };
@@ -201,7 +201,7 @@ final class PullRequestPerformer {
 
     private void recordNumber(PullRequestStatus status) {
         boolean onSource = PlanHeads.isOnSource(change);
-        status.number = onSource ? source().number : pull().number();
+        status.number = onSource ? source().number() : pull().number();
         status.branch = onSource ? null : pull().head();
         status.url = pull.map(Forge.PullRequest::url).orElse(null);
         status.state = PullRequestState.Open;
@@ -229,7 +229,7 @@ final class PullRequestPerformer {
     }
 
     private <T> T once(Class<T> result, Object inputs, Supplier<T> step) {
-        return isInGroup() ? turn.once(result, List.of(source().sequence, inputs), step) : step.get();
+        return isInGroup() ? turn.once(result, List.of(source().sequence(), inputs), step) : step.get();
     }
 
     private void finishComment() {
@@ -253,8 +253,8 @@ final class PullRequestPerformer {
         PullRequestBranch branch = new PullRequestBranch(context.refetched(), pull().head(), parts.operator());
         return RefNames.isPullRequestBranch(pull().head())
                         && context.refs().at(context.branchRef()).isPresent()
-                        && context.repository().contains(source().commit, source().commit)
-                ? branch.update(Optional.of(source().commit))
+                        && context.repository().contains(source().commit(), source().commit())
+                ? branch.update(Optional.of(source().commit()))
                 : branch.head();
     }
 
@@ -312,9 +312,7 @@ final class PullRequestPerformer {
 
     /** The pull request may have further stacks to plan, or a commit that was pushed during the apply. */
     private void recheck() {
-        if (source() != null) {
-            intake.recheck(context, source().number);
-        }
+        ChangeOrigin.pullRequest(change).ifPresent(source -> intake.recheck(context, source.number()));
     }
 
     private void writeResults() {
@@ -369,8 +367,8 @@ final class PullRequestPerformer {
         return change.getStatus().pullRequest;
     }
 
-    private PullRequestSource source() {
-        return change.getSpec().source.pullRequest;
+    private ChangeOrigin.PullRequest source() {
+        return ChangeOrigin.pullRequest(change).orElseThrow();
     }
 
     private PullRequestText text() {

@@ -13,6 +13,7 @@ import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.PlanPermission;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.change.PlanScopes;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -138,7 +139,8 @@ record PullRequestPlanner(
         List<InfrastructureChange> all =
                 parts.sources().all(subject.context(), subject.pull().number());
         List<InfrastructureChange> open = all.reversed().stream()
-                .filter(change -> change.getSpec().source.pullRequest.sequence < sequence && isOpen(change))
+                .filter(change ->
+                        ChangeOrigin.pullRequest(change).orElseThrow().sequence() < sequence && isOpen(change))
                 .toList();
         for (ChangeSpec spec : specs) {
             spec.supersedes = open.stream()
@@ -169,10 +171,10 @@ record PullRequestPlanner(
     private boolean isCurrent() {
         return subject.group().filter(selection::isPlannedBy).isPresent()
                 && subject.changes().stream().allMatch(last -> {
-                    PullRequestSource source = last.getSpec().source.pullRequest;
-                    return (source.advice != null) == selection.isAdvice()
-                            && Objects.requireNonNullElse(source.pushers, List.<Long>of())
-                                    .containsAll(pushers.get());
+                    ChangeOrigin.PullRequest source =
+                            ChangeOrigin.pullRequest(last).orElseThrow();
+                    return source.advice() == selection.isAdvice()
+                            && source.pushers().containsAll(pushers.get());
                 });
     }
 
@@ -197,7 +199,7 @@ record PullRequestPlanner(
         source.stacks = selection.group().isEmpty() ? null : selection.group();
         source.followUp = selection.followUp() == 0 ? null : selection.followUp();
         source.sequence = subject.last()
-                .map(last -> last.getSpec().source.pullRequest.sequence + 1)
+                .map(last -> ChangeOrigin.pullRequest(last).orElseThrow().sequence() + 1)
                 .orElse(1);
         source.command =
                 commands.stream().map(CommentCommand::id).max(Long::compare).orElse(null);
@@ -227,7 +229,7 @@ record PullRequestPlanner(
         // Nobody asked for a follow-up, so it keeps the effects that were declared for its commit.
         before.filter(last -> command.isEmpty()
                         && selection.followUp() > GroupDisplay.followUp(last)
-                        && last.getSpec().source.pullRequest.commit.equals(source.commit))
+                        && ChangeOrigin.pullRequest(last).orElseThrow().commit().equals(source.commit))
                 .ifPresent(last -> spec.intent = last.getSpec().intent);
 
         return spec;

@@ -61,7 +61,8 @@ final class SourceChanges {
     List<InfrastructureChange> all(ChangeContext context, long number) {
         return changes.labelled(NAMESPACE, LABEL, label(context, number)).stream()
                 .filter(change -> ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest)
-                .sorted(Comparator.comparing(change -> change.getSpec().source.pullRequest.sequence))
+                .sorted(Comparator.comparingInt(
+                        change -> ChangeOrigin.pullRequest(change).orElseThrow().sequence()))
                 .toList();
     }
 

@@ -2,8 +2,8 @@ package dev.holdpoint.controller.pullrequest;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.text.ShellQuoting;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.commits.AppliedMerge;
@@ -34,14 +34,13 @@ record TakenBackEdits(IntakeSubject subject, SortedSet<String> files, List<Appli
         Map<String, Set<String>> pathsByMerge = new HashMap<>();
         boolean pushedSince = false;
         for (InfrastructureChange change : merged(subject)) {
-            PullRequestSource source = change.getSpec().source.pullRequest;
+            ChangeOrigin.PullRequest source = ChangeOrigin.pullRequest(change).orElseThrow();
             String merge = change.getStatus().outcome.merged;
-            if (source.paths != null
-                    && !source.paths.isEmpty()
+            if (!source.paths().isEmpty()
                     && repository.contains(base, merge)
                     && !repository.contains(subject.source(), merge)) {
-                pathsByMerge.computeIfAbsent(merge, any -> new HashSet<>()).addAll(source.paths);
-                pushedSince |= !source.commit.equals(subject.source());
+                pathsByMerge.computeIfAbsent(merge, any -> new HashSet<>()).addAll(source.paths());
+                pushedSince |= !source.commit().equals(subject.source());
             }
         }
         if (!pushedSince) {

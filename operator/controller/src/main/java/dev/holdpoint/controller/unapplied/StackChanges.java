@@ -2,7 +2,7 @@ package dev.holdpoint.controller.unapplied;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.UnappliedSource;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
@@ -58,10 +58,10 @@ record StackChanges(List<InfrastructureChange> all) {
     }
 
     static boolean isFor(InfrastructureChange change, UnappliedCommits unapplied) {
-        UnappliedSource source = change.getSpec().source.unapplied;
         return !unapplied.isEmpty()
-                && source.commit.equals(unapplied.commits().getFirst().id())
-                && Optional.ofNullable(source.applied).equals(unapplied.applied());
+                && ChangeOrigin.of(change)
+                        .equals(new ChangeOrigin.Unapplied(
+                                unapplied.commits().getFirst().id(), unapplied.applied()));
     }
 
     /** Null before the operator has accepted the change. */

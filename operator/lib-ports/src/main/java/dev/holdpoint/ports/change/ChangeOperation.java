@@ -1,9 +1,11 @@
 package dev.holdpoint.ports.change;
 
+import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.RestoreSource;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.change.Requested;
+import java.util.Optional;
 
 /** What the apply pod does with an approved change. */
 public sealed interface ChangeOperation {
@@ -17,11 +19,24 @@ public sealed interface ChangeOperation {
     record Restore(StateSource state, RestoreSource from) implements ChangeOperation {}
 
     static ChangeOperation of(InfrastructureChange change) {
-        StateSource state = change.getSpec().source.state;
+        return of(change.getSpec());
+    }
+
+    static ChangeOperation of(ChangeSpec spec) {
+        StateSource state = spec.source == null ? null : spec.source.state;
         if (state == null) {
             return new Apply();
         }
         return state.restore == null ? new Import(state) : new Restore(state, state.restore);
+    }
+
+    /** The state that an import or a restore stores. */
+    default Optional<StateSource> storedState() {
+        return switch (this) {
+            case Apply apply -> Optional.empty();
+            case Import(var state) -> Optional.of(state);
+            case Restore(var state, var from) -> Optional.of(state);
+        };
     }
 
     /** Whether this is an import or a restore. */

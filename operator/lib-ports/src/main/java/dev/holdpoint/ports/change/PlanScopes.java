@@ -36,8 +36,10 @@ public final class PlanScopes {
     /** The reasons why no plan can be made with these options. */
     public static List<EditFinding> findings(ChangeSpec spec) {
         List<EditFinding> findings = new ArrayList<>(of(spec).findings());
-        boolean group = spec.source.pullRequest != null && spec.source.pullRequest.stacks != null;
-        if (!of(spec).isWhole() && (spec.source.state != null || spec.source.unapplied != null || group)) {
+        ChangeOrigin origin = ChangeOrigin.of(spec);
+        boolean group = origin instanceof ChangeOrigin.PullRequest pull && pull.isGrouped();
+        if (!of(spec).isWhole()
+                && (ChangeOperation.of(spec).storesState() || origin instanceof ChangeOrigin.Unapplied || group)) {
             findings.add(PlanScope.invalid(
                     "spec",
                     "only a change to one stack's configuration can have targets or a refresh mode.",

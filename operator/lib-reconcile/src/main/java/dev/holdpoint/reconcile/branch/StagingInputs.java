@@ -7,11 +7,11 @@ import dev.holdpoint.core.ledger.InputVersion;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.StackApply;
 import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.settings.RecordedStack;
 import dev.holdpoint.settings.StagingSettings;
 import java.util.ArrayList;
@@ -82,9 +82,10 @@ public record StagingInputs(
         StackSpec spec = new StagingSettings(ledger).stack(name).orElseThrow();
         RecordedStack staging = new RecordedStack(name, spec.version, spec);
         // The change commit lacks the pull request's edits of staging's own files, which may call a new module.
-        Stream<String> pullRequest = ChangeGroup.isMember(context.change())
-                ? Stream.of(context.change().getSpec().source.pullRequest.commit)
-                : Stream.empty();
+        Stream<String> pullRequest =
+                ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest pull && pull.isGrouped()
+                        ? Stream.of(pull.commit())
+                        : Stream.empty();
         List<UsedFiles> files = Stream.concat(Stream.of(standing.changeCommit()), pullRequest)
                 .map(commit -> UsedFiles.at(context.repository(), staging, commit))
                 .toList();

@@ -116,25 +116,25 @@ public final class ChangeBuilder {
     private Edits edits(InfrastructureChange change, BaseBranch target, Refs refs) {
         Edits none = new Edits(new TreeMap<>(), Optional.empty(), Set.of(), List.of());
         return switch (ChangeOrigin.of(change)) {
-            case ChangeOrigin.Files(var files) -> merged(change, files, target);
+            case ChangeOrigin.Files inline -> merged(change, inline.files(), target);
             case ChangeOrigin.Branch(var git) ->
                 pushed(
                         new PushedEdits(repository, refs, target, Requested.BRANCH, MergeRule.of(change)).read(git),
                         target);
-            case ChangeOrigin.PullRequest(var pull) -> ofPullRequest(change, target, refs);
-            case ChangeOrigin.Unapplied() -> none;
-            case ChangeOrigin.Base() -> none;
+            case ChangeOrigin.PullRequest pull -> ofPullRequest(change, pull, target, refs);
+            case ChangeOrigin.Unapplied unapplied -> none;
+            case ChangeOrigin.Base base -> none;
         };
     }
 
     /** The retry of a change that only replaces resources edits no file. Nor does the follow-up for a stack whose edits were merged with another stack. */
-    private Edits ofPullRequest(InfrastructureChange change, BaseBranch target, Refs refs) {
+    private Edits ofPullRequest(
+            InfrastructureChange change, ChangeOrigin.PullRequest pull, BaseBranch target, Refs refs) {
         ChangeSpec spec = change.getSpec();
-        PushedEdits.Reading reading = new PushedEdits(
-                        repository, refs, target, ChangeOrigin.of(change).requested(), MergeRule.of(change))
-                .read(spec.source.pullRequest, spec.requester);
+        PushedEdits.Reading reading = new PushedEdits(repository, refs, target, pull.requested(), MergeRule.of(change))
+                .read(pull, spec.requester);
         return reading.merge().filter(merge -> merge.edits().isEmpty()).isPresent()
-                        && (spec.replace != null || spec.source.pullRequest.stacks != null)
+                        && (spec.replace != null || pull.isGrouped())
                 ? new Edits(
                         new TreeMap<>(),
                         reading.merge().map(ThreeWayMerge::source),

@@ -23,7 +23,8 @@ public final class InlineBase {
     }
 
     private static Optional<String> recorded(InfrastructureChange change) {
-        return Optional.ofNullable(change.getSpec().source.baseCommit)
+        return ChangeOrigin.of(change)
+                .baseCommit()
                 .or(() -> Optional.ofNullable(change.getStatus()).map(status -> status.baseCommit));
     }
 }

@@ -1,9 +1,9 @@
 package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.scan.AddedBlocks;
+import dev.holdpoint.ports.change.ChangeOrigin;
 
 /** Which edits of one file count as a conflict. */
 public enum MergeRule {
@@ -15,8 +15,9 @@ public enum MergeRule {
 
     /** An ordinary pull request keeps Git's rule, because its branch belongs to its author. */
     public static MergeRule of(InfrastructureChange change) {
-        PullRequestSource pull = change.getSpec().source.pullRequest;
-        return pull == null ? PROPOSAL : ofBranch(pull.branch == null ? "" : pull.branch);
+        return ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest pull
+                ? ofBranch(pull.branch().orElse(""))
+                : PROPOSAL;
     }
 
     /** @param branch of a pull request, without {@code refs/heads/} */

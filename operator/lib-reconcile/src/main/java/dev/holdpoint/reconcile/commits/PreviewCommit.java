@@ -1,8 +1,8 @@
 package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.api.ChangeSpec;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.ports.git.CommitStyle;
 import dev.holdpoint.review.derive.Preview;
@@ -32,9 +32,8 @@ public final class PreviewCommit {
         SortedMap<String, CommitDraft.FileWrite> writes = new TreeMap<>();
         preview.files().forEach((path, bytes) -> writes.put(path, new CommitDraft.FileWrite.Put(bytes, REGULAR)));
         var subject = preview.template().subject();
-        PullRequestSource pull = change.source.pullRequest;
-        PreviewOrigin origin = new PreviewOrigin(
-                change.stacks.getFirst(), pull == null ? changeCommit : pull.commit, subject.target());
+        String source = ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest pull ? pull.commit() : changeCommit;
+        PreviewOrigin origin = new PreviewOrigin(change.stacks.getFirst(), source, subject.target());
         String message = "Review of " + subject.id() + ", round "
                 + preview.template().round() + "\n\nHoldpoint-Change-UID: " + subject.uid()
                 + "\nHoldpoint-Plan-SHA256: "

@@ -1,19 +1,18 @@
 package dev.holdpoint.reconcile.commits;
 
 import dev.holdpoint.api.GitSource;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.Refs;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.ports.git.UntrustedRef;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -83,13 +82,10 @@ final class PushedEdits {
     }
 
     /** The edits of a pull request's commit in the listed files. Its pushers are returned among the authors. */
-    Reading read(PullRequestSource pull, String requester) {
+    Reading read(ChangeOrigin.PullRequest pull, String requester) {
         return switch (find(pull)) {
             case UntrustedRef.Here(var commit) ->
-                withPushers(
-                        read(commit, Set.copyOf(Objects.requireNonNullElse(pull.paths, List.of()))::contains),
-                        pull,
-                        requester);
+                withPushers(read(commit, Set.copyOf(pull.paths())::contains), pull, requester);
             case UntrustedRef.Missing(var why) ->
                 Reading.refused("source-missing", "source.pullRequest", why + ".", "Push to the pull request again.");
             case UntrustedRef.TooMuch(var why) ->
@@ -102,22 +98,22 @@ final class PushedEdits {
     }
 
     /** A split change's commit reaches its pull request only once it may be planned. */
-    private UntrustedRef find(PullRequestSource pull) {
-        Stream<String> ofParent = Stream.ofNullable(pull.parent)
+    private UntrustedRef find(ChangeOrigin.PullRequest pull) {
+        Stream<String> ofParent = pull.parent().stream()
                 .map(ChangeIds::of)
                 .flatMap(id -> Stream.of(RefNames.held(id), RefNames.branchRef(id)));
         return ofParent.sorted(Comparator.comparing(ref -> refs.at(ref).isEmpty()))
-                .map(ref -> repository.holding(refs, ref, pull.commit))
+                .map(ref -> repository.holding(refs, ref, pull.commit()))
                 .filter(UntrustedRef.Here.class::isInstance)
                 .findFirst()
-                .orElseGet(() -> repository.holding(refs, pull.ref, pull.commit));
+                .orElseGet(() -> repository.holding(refs, pull.ref(), pull.commit()));
     }
 
-    private static Reading withPushers(Reading reading, PullRequestSource pull, String requester) {
+    private static Reading withPushers(Reading reading, ChangeOrigin.PullRequest pull, String requester) {
         Set<String> authors = new HashSet<>(reading.emails());
         ForgeAccount.ofUserName(requester)
-                .ifPresent(author -> Objects.requireNonNullElse(pull.pushers, List.<Long>of())
-                        .forEach(id -> authors.add(new ForgeAccount(author.forge(), id).userName())));
+                .ifPresent(author ->
+                        pull.pushers().forEach(id -> authors.add(new ForgeAccount(author.forge(), id).userName())));
         return new Reading(reading.merge(), authors, reading.findings());
     }
 

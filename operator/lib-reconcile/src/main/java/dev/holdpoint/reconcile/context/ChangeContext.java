@@ -225,14 +225,14 @@ public record ChangeContext(
                                 Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse)),
                         plan.getSpec().round,
                         Objects.requireNonNullElse(plan.getSpec().serial, 0L),
-                        apply -> spec.source.pullRequest == null
-                                ? apply.change()
+                        apply -> ChangeOrigin.of(spec) instanceof ChangeOrigin.PullRequest pull
+                                ? apply.approved()
+                                        .summed(OrderEffects.Kind.PULL_REQUEST)
+                                        .contains(Long.toString(pull.number()))
+                                : apply.change()
                                         .equals(new ChangeId(
                                                         change.getMetadata().getNamespace(), spec.supersedes)
-                                                .toString())
-                                : apply.approved()
-                                        .summed(OrderEffects.Kind.PULL_REQUEST)
-                                        .contains(spec.source.pullRequest.number.toString()));
+                                                .toString()));
     }
 
     /** Rules of the policies in force, as the ledger had them when the plan was made. */

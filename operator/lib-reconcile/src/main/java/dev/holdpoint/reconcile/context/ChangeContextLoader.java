@@ -10,6 +10,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.LedgerReader;
 import dev.holdpoint.ports.git.Refs;
 import dev.holdpoint.ports.git.Repository;
@@ -124,7 +125,7 @@ public final class ChangeContextLoader {
         Optional<String> branch = refs.at(RefNames.branchRef(ChangeIds.of(change)));
         if (phase == Phase.Pending) {
             // A new change's source may have been pushed a moment ago. The intake has fetched that of a pull request.
-            return branch.isEmpty() && change.getSpec().source.pullRequest == null;
+            return branch.isEmpty() && ChangeOrigin.pullRequest(change).isEmpty();
         }
         return (phase == Phase.AwaitingApproval || phase == Phase.Rejected)
                 && !branch.equals(Optional.ofNullable(change.getStatus().plan).map(plan -> plan.head));

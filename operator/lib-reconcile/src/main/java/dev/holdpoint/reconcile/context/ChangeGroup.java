@@ -3,7 +3,6 @@ package dev.holdpoint.reconcile.context;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.StagingState;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.GroupFlow;
@@ -12,6 +11,7 @@ import dev.holdpoint.core.flow.GroupMember.Progress;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.review.text.ChangeProgress;
@@ -49,8 +49,7 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
 
     /** The stacks that are planned with this change, its own included; empty if it is planned alone. */
     public static List<String> stacksOf(InfrastructureChange change) {
-        PullRequestSource source = change.getSpec().source.pullRequest;
-        return source == null || source.stacks == null ? List.of() : source.stacks;
+        return ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest pull ? pull.group() : List.of();
     }
 
     public static boolean isMember(InfrastructureChange change) {
@@ -59,21 +58,23 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
 
     /** Whether other stacks of the change's pull request were applied and merged without it. */
     public static boolean isFollowUp(InfrastructureChange change) {
-        return isMember(change) && change.getSpec().source.pullRequest.followUp != null;
+        return ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest pull
+                && pull.isGrouped()
+                && pull.followUp() > 0;
     }
 
     /** Reads the group of a change. A change that is planned alone is its only member. */
     public static ChangeGroup of(InfrastructureChange change, Changes all) {
-        if (!isMember(change)) {
+        if (!(ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest pull && pull.isGrouped())) {
             return new ChangeGroup(List.of(stack(change)), List.of(change));
         }
-        List<String> stacks = stacksOf(change);
-        Integer sequence = change.getSpec().source.pullRequest.sequence;
+        List<String> stacks = pull.group();
         return new ChangeGroup(
                 stacks,
                 all.withSameLabel(change, LABEL).stream()
-                        .filter(other -> stacksOf(other).equals(stacks)
-                                && other.getSpec().source.pullRequest.sequence.equals(sequence))
+                        .filter(other -> ChangeOrigin.of(other) instanceof ChangeOrigin.PullRequest it
+                                && it.group().equals(stacks)
+                                && it.sequence() == pull.sequence())
                         .sorted(Comparator.comparingInt(other -> stacks.indexOf(stack(other))))
                         .toList());
     }
@@ -84,8 +85,8 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
 
     /** The number of the pull request that a change came from, or else of its own. */
     public static Optional<Long> pullRequest(InfrastructureChange change) {
-        return Optional.ofNullable(change.getSpec().source.pullRequest)
-                .map(it -> it.number)
+        return ChangeOrigin.pullRequest(change)
+                .map(ChangeOrigin.PullRequest::number)
                 .or(() -> Optional.ofNullable(change.getStatus())
                         .map(it -> it.pullRequest)
                         .map(it -> it.number));

@@ -1,9 +1,9 @@
 package dev.holdpoint.reconcile.edits;
 
-import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
@@ -41,8 +41,7 @@ public final class OnBase {
      */
     public static boolean needsNoMerge(ChangeContext context, String changeCommit) {
         Repository repository = context.repository();
-        ChangeSource source = context.change().getSpec().source;
-        return (source == null || source.pullRequest == null)
+        return ChangeOrigin.pullRequest(context.change()).isEmpty()
                 && repository.contains(changeCommit, changeCommit)
                 && firstParent(repository, changeCommit)
                         .filter(base -> repository.touched(base, changeCommit).isEmpty())

@@ -2,7 +2,6 @@ package dev.holdpoint.reconcile.edits;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.change.ChangeId;
@@ -12,6 +11,7 @@ import dev.holdpoint.ports.CreationOrder;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -77,12 +77,13 @@ public final class OpenChangeLimit {
     /** Holdpoint also opens a pull request for refused edits, which get no branch. */
     private static boolean hasOwnPullRequest(InfrastructureChange change) {
         PullRequestStatus pull = change.getStatus().pullRequest;
-        return change.getSpec().source.pullRequest == null && pull != null && pull.state == PullRequestState.Open;
+        return ChangeOrigin.pullRequest(change).isEmpty() && pull != null && pull.state == PullRequestState.Open;
     }
 
     /** The changes of one pull request count once. */
     private static String proposal(InfrastructureChange change) {
-        PullRequestSource pull = change.getSpec().source.pullRequest;
-        return pull == null ? ChangeIds.of(change).toString() : "#" + pull.number;
+        return ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest pull
+                ? "#" + pull.number()
+                : ChangeIds.of(change).toString();
     }
 }

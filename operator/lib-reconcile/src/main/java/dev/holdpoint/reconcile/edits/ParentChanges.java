@@ -1,12 +1,11 @@
 package dev.holdpoint.reconcile.edits;
 
 import dev.holdpoint.api.BranchStatus;
-import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.ParentChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.Repository;
@@ -34,7 +33,7 @@ public final class ParentChanges {
 
     /** Empty unless the change was split from another one. */
     public static Optional<ParentChange> of(InfrastructureChange member) {
-        return Optional.ofNullable(member.getSpec().source.pullRequest).map(source -> source.parent);
+        return ChangeOrigin.pullRequest(member).flatMap(ChangeOrigin.PullRequest::parent);
     }
 
     /** Whether other changes plan and apply this one's edits. */
@@ -82,30 +81,30 @@ public final class ParentChanges {
 
     /** After the first apply a push to the agent's branch is no longer taken up, so the commit that was taken counts. */
     private static InfrastructureChange pinned(InfrastructureChange parent) {
-        GitSource git = parent.getSpec().source.git;
         BranchStatus branch = parent.getStatus().branch;
-        if (git == null || git.commit != null || branch == null) {
+        if (ChangeOrigin.of(parent).requested() != Requested.BRANCH || branch == null) {
             return parent;
         }
         InfrastructureChange copy = new KubernetesSerialization().clone(parent);
-        copy.getSpec().source.git.commit = branch.sourceCommit;
+        ((ChangeOrigin.Branch) ChangeOrigin.of(copy)).git().commit = branch.sourceCommit;
         return copy;
     }
 
     /** Why a member may not be approved or released; empty if it has no parent, or what it says of its parent is true. */
     public static Optional<String> problem(ChangeContext context, Changes changes) {
-        PullRequestSource source = context.change().getSpec().source.pullRequest;
-        ParentChange claimed = source.parent;
-        if (claimed == null) {
+        ChangeOrigin.PullRequest source =
+                ChangeOrigin.pullRequest(context.change()).orElseThrow();
+        if (source.parent().isEmpty()) {
             return Optional.empty();
         }
+        ParentChange claimed = source.parent().get();
         String name = "the change " + ChangeIds.of(claimed);
         Optional<InfrastructureChange> parent = changes.find(claimed.namespace, claimed.name)
                 .filter(it -> it.getMetadata().getUid().equals(claimed.uid))
                 .filter(it -> ChangeGroup.phase(it) == Phase.Planning
                         && Withdrawals.reason(it).isEmpty())
-                .filter(it ->
-                        it.getStatus().pullRequest != null && source.number.equals(it.getStatus().pullRequest.number));
+                .filter(it -> it.getStatus().pullRequest != null
+                        && Objects.equals(it.getStatus().pullRequest.number, source.number()));
         if (parent.isEmpty()) {
             return Optional.of(name + " has ended, was refused or was deleted");
         }
@@ -113,7 +112,7 @@ public final class ParentChanges {
             return Optional.of(name + " is a draft");
         }
         Set<String> named = authors(claimed);
-        return describe(context, parent.get(), source.commit)
+        return describe(context, parent.get(), source.commit())
                         .filter(real -> real.requester.equals(claimed.requester) && named.containsAll(real.authors))
                         .isPresent()
                 ? Optional.empty()

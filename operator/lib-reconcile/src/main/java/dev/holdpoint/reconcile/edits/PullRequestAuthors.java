@@ -1,7 +1,6 @@
 package dev.holdpoint.reconcile.edits;
 
 import dev.holdpoint.api.ChangeSpec;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.core.approval.ForgeAccount;
@@ -9,13 +8,13 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.commits.ChangeMessage;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 
 /** Decides whose pull requests are planned, and who counts as an author of one. */
@@ -41,7 +40,8 @@ public final class PullRequestAuthors {
         return arePlanned(stack)
                 && ForgeAccount.ofUserName(spec.requester)
                         .filter(author -> isTrusted(roster, stack, author)
-                                || Optional.ofNullable(spec.source.pullRequest.allowedBy)
+                                || ChangeOrigin.pullRequest(context.change())
+                                        .flatMap(ChangeOrigin.PullRequest::allowedBy)
                                         .flatMap(id -> roster.holderOf(new ForgeAccount(author.forge(), id)))
                                         .filter(person -> person.mayVoteOn(name))
                                         .isPresent())
@@ -61,13 +61,15 @@ public final class PullRequestAuthors {
 
     /** The requester and authors of the split change or, from the ledger, the failed change whose branch a pull request has. */
     static Set<String> inherited(ChangeContext context, String base) {
-        PullRequestSource pull = context.change().getSpec().source.pullRequest;
         Set<String> authors = new HashSet<>();
         ParentChanges.of(context.change()).map(ParentChanges::authors).ifPresent(authors::addAll);
-        if (pull == null || pull.branch == null || pull.parent != null || !RefNames.isOwn(pull.branch)) {
+        if (!(ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest pull)
+                || pull.parent().isPresent()
+                || pull.branch().filter(RefNames::isOwn).isEmpty()) {
             return authors;
         }
-        Set<String> changes = changesOn(context.repository(), base, pull.branch, pull.commit);
+        Set<String> changes =
+                changesOn(context.repository(), base, pull.branch().get(), pull.commit());
         for (Proven entry : context.history().proven()) {
             entry.poll()
                     .filter(it -> changes.contains(it.template().subject().id().toString()))

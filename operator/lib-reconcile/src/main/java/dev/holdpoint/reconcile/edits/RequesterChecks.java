@@ -94,7 +94,8 @@ public final class RequesterChecks {
     /** Whether the change may edit the inputs of a stack: its own, or one that shares a file with it. */
     static boolean mayEdit(ChangeContext context, String name, StackSpec stack) {
         ChangeSpec spec = context.change().getSpec();
-        return (ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest(var pull) && pull.parent == null)
+        return (ChangeOrigin.of(context.change()) instanceof ChangeOrigin.PullRequest pull
+                        && pull.parent().isEmpty())
                 ? PullRequestAuthors.mayEdit(context, name, stack)
                 : OtherStacks.allows(stack, spec.askedBy());
     }

@@ -2,10 +2,10 @@ package dev.holdpoint.reconcile.pullrequest;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PlanStatus;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.commits.MergeRule;
@@ -45,10 +45,9 @@ public final class PlanHeads {
 
     /** Whether the plan is shown on the pull request that the change came from, and not on one opened for it. */
     public static boolean isOnSource(InfrastructureChange change) {
-        PullRequestSource source = change.getSpec().source.pullRequest;
         PullRequestStatus status = change.getStatus().pullRequest;
-        return source != null
-                && (source.branch != null || source.advice != null)
+        return ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest source
+                && (source.branch().isPresent() || source.advice())
                 && (status == null || !Objects.equals(status.linked, true));
     }
 
@@ -60,7 +59,7 @@ public final class PlanHeads {
     /** The commit whose edits the pull request must have. */
     public Optional<String> edits() {
         return isOnSource(change)
-                ? Optional.of(change.getSpec().source.pullRequest.commit)
+                ? ChangeOrigin.pullRequest(change).map(ChangeOrigin.PullRequest::commit)
                 : Optional.ofNullable(change.getStatus().branch).map(branch -> branch.changeCommit);
     }
 
@@ -126,30 +125,34 @@ public final class PlanHeads {
 
     /** An earlier change that was deleted may have shown anything. */
     private boolean hasShownNothingElse(PlanStatus plan, ShownPlan current) {
-        PullRequestSource source = change.getSpec().source.pullRequest;
-        if (isMaintained(change)
-                || source.advice != null
-                || RefNames.isOwn(source.branch)
+        if (!(ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest source)
+                || isMaintained(change)
+                || source.advice()
+                || RefNames.isOwn(source.branch().orElseThrow())
                 || plan.effectsSince != null) {
             return false;
         }
         List<InfrastructureChange> all = changes.withSameLabel(change, ChangeGroup.LABEL).stream()
-                .filter(other -> other.getSpec().source.pullRequest != null)
+                .filter(other -> ChangeOrigin.pullRequest(other).isPresent())
                 .toList();
-        Map<Integer, List<InfrastructureChange>> bySequence =
-                all.stream().collect(Collectors.groupingBy(other -> other.getSpec().source.pullRequest.sequence));
+        Map<Integer, List<InfrastructureChange>> bySequence = all.stream()
+                .collect(Collectors.groupingBy(
+                        other -> ChangeOrigin.pullRequest(other).orElseThrow().sequence()));
         // An approval of a commit that showed a draft may have been given to that draft.
         return all.stream()
                         .noneMatch(other -> other.getSpec().draft != null
-                                && other.getSpec().source.pullRequest.commit.equals(source.commit))
+                                && ChangeOrigin.pullRequest(other)
+                                        .orElseThrow()
+                                        .commit()
+                                        .equals(source.commit()))
                 && !hasDeletedChange(source, all)
-                && IntStream.range(1, source.sequence)
+                && IntStream.range(1, source.sequence())
                         .mapToObj(bySequence::get)
-                        .allMatch(earlier -> earlier != null && showedNothingElse(earlier, source.commit, current));
+                        .allMatch(earlier -> earlier != null && showedNothingElse(earlier, source.commit(), current));
     }
 
-    private boolean hasDeletedChange(PullRequestSource source, List<InfrastructureChange> present) {
-        String prefix = change.getMetadata().getNamespace() + "/pr-" + source.number + "-";
+    private boolean hasDeletedChange(ChangeOrigin.PullRequest source, List<InfrastructureChange> present) {
+        String prefix = change.getMetadata().getNamespace() + "/pr-" + source.number() + "-";
         Set<String> uids =
                 present.stream().map(other -> other.getMetadata().getUid()).collect(Collectors.toSet());
         return context.history().proven().stream()
@@ -161,9 +164,10 @@ public final class PlanHeads {
     /** A page with the plans of other stacks alone must not approve this stack's. */
     private boolean showedNothingElse(List<InfrastructureChange> group, String commit, ShownPlan current) {
         List<InfrastructureChange> shown = group.stream()
-                .filter(other -> other.getSpec().source.pullRequest.commit.equals(commit)
-                        && other.getStatus() != null
-                        && other.getStatus().plan != null)
+                .filter(other ->
+                        ChangeOrigin.pullRequest(other).orElseThrow().commit().equals(commit)
+                                && other.getStatus() != null
+                                && other.getStatus().plan != null)
                 .toList();
         return shown.isEmpty()
                 || shown.stream()

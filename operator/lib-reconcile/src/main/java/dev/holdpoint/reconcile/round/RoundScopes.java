@@ -10,6 +10,7 @@ import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Decided;
 import dev.holdpoint.core.ledger.Fact;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.review.text.PlanSummary;
@@ -48,9 +49,9 @@ public final class RoundScopes {
     /** The stacks of one commit of a pull request are one revision, with its retries and follow-ups unless they have other options. */
     private static Sha256 revision(InfrastructureChange change, Optional<String> sourceCommit) {
         ChangeSpec spec = change.getSpec();
-        String edits = spec.source.pullRequest == null
-                ? change.getMetadata().getUid() + " " + sourceCommit.orElse("")
-                : spec.source.pullRequest.number + " " + spec.source.pullRequest.commit;
+        String edits = ChangeOrigin.of(spec) instanceof ChangeOrigin.PullRequest pull
+                ? pull.number() + " " + pull.commit()
+                : change.getMetadata().getUid() + " " + sourceCommit.orElse("");
         return Sha256.of((edits + "\n" + spec.replace + spec.targets + spec.refresh).getBytes(StandardCharsets.UTF_8));
     }
 

@@ -20,7 +20,7 @@ public final class StateImports {
 
     /** The upload that the change asks to import; empty for an ordinary change. */
     public static Optional<StateSource> source(ChangeContext context) {
-        return Optional.ofNullable(context.change().getSpec().source.state);
+        return ChangeOperation.of(context.change()).storedState();
     }
 
     /** The state that the change is planned against: the one that it imports or restores, otherwise the current one. */

@@ -7,6 +7,7 @@ import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.state.StateHead;
 import dev.holdpoint.ports.state.StateSerial;
 import dev.holdpoint.ports.state.StateStore;
@@ -30,7 +31,7 @@ public final class StateRestores {
 
     /** Empty for every other change. */
     public static Optional<RestoreSource> of(InfrastructureChange change) {
-        return Optional.ofNullable(change.getSpec().source.state).map(state -> state.restore);
+        return ChangeOperation.of(change).storedState().map(state -> state.restore);
     }
 
     /** The state that the restore stores, with its new serial. */
@@ -43,7 +44,7 @@ public final class StateRestores {
     }
 
     private static StateSource source(ChangeContext context) {
-        return context.change().getSpec().source.state;
+        return ChangeOperation.of(context.change()).storedState().orElseThrow();
     }
 
     private static long nextSerial(ChangeContext context) {

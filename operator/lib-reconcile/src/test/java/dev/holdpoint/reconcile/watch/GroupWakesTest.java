@@ -19,6 +19,8 @@ class GroupWakesTest {
         member.setSpec(new ChangeSpec());
         member.getSpec().source = new ChangeSource();
         member.getSpec().source.pullRequest = new PullRequestSource();
+        member.getSpec().source.pullRequest.number = 1L;
+        member.getSpec().source.pullRequest.sequence = 1;
         member.getSpec().source.pullRequest.stacks = Collections.nCopies(100, "app");
         member.setStatus(new ChangeStatus());
         member.getStatus().phase = phase;

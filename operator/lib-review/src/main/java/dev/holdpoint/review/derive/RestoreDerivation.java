@@ -19,6 +19,7 @@ import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.review.text.PendingChanges;
 import dev.holdpoint.review.text.RestoreReview;
 import dev.holdpoint.review.text.TakeInText;
@@ -44,7 +45,7 @@ final class RestoreDerivation {
         byte[] bytes = sources.state().orElseThrow();
         RegisteredState restored = derivation.state(bytes).orElseThrow();
         Optional<RegisteredState> replaced = sources.replaced().flatMap(derivation::state);
-        StateSource source = sources.change().getSpec().source.state;
+        StateSource source = ChangeOperation.of(sources.change()).storedState().orElseThrow();
         RestoreSource from = source.restore;
         SettingsInForce settings = sources.settings();
 

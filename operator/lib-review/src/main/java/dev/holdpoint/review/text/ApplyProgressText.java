@@ -1,6 +1,5 @@
 package dev.holdpoint.review.text;
 
-import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Counts;
 import dev.holdpoint.api.EffectName;
@@ -165,17 +164,16 @@ final class ApplyProgressText {
 
     private static String nextStep(InfrastructureChange change, boolean retryNoted) {
         ChangeStatus status = change.getStatus();
-        ChangeSource source = change.getSpec().source;
+        ChangeOrigin origin = ChangeOrigin.of(change);
         boolean untracked = status.outcome != null
                 && (status.outcome.result == OutcomeResult.Unknown || status.outcome.orphans != null);
-        boolean byComment = source.pullRequest != null || source.unapplied != null;
+        boolean byComment = origin instanceof ChangeOrigin.PullRequest || origin instanceof ChangeOrigin.Unapplied;
         String repair = untracked ? "First import or delete any resource that exists without being in the state. " : "";
         String retry = retryNoted
                 ? "A new plan needs its own approval."
                 : (byComment
                                 ? "Comment `/holdpoint plan` to plan again"
-                                : "To finish it, "
-                                        + ChangeOrigin.of(change).requested().planAgain() + ", which plans")
+                                : "To finish it, " + origin.requested().planAgain() + ", which plans")
                         + " from the state as it is now. The new plan needs its own approval.";
         String tainted = mayHaveTainted(status.progress)
                 ? " It replaces any resource that is tainted because its creation did not finish."

@@ -10,6 +10,7 @@ import dev.holdpoint.core.flow.GroupMember.Progress;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.NameList;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -75,8 +76,8 @@ public record GroupText(String marker, int followUp, String commit, List<Section
         }
 
         private boolean isAdvice() {
-            return change.filter(it ->
-                            it.getSpec().source.pullRequest != null && it.getSpec().source.pullRequest.advice != null)
+            return change.flatMap(ChangeOrigin::pullRequest)
+                    .filter(ChangeOrigin.PullRequest::advice)
                     .isPresent();
         }
 
@@ -332,8 +333,8 @@ public record GroupText(String marker, int followUp, String commit, List<Section
     private String approveAll() {
         Optional<String> number = sections.getFirst()
                 .change()
-                .map(it -> it.getSpec().source.pullRequest)
-                .map(it -> it.number.toString())
+                .flatMap(ChangeOrigin::pullRequest)
+                .map(it -> Long.toString(it.number()))
                 .filter(any -> sections.stream().allMatch(it -> it.open().isPresent() || it.isDeferred()));
         String changes = open().stream()
                 .map(it -> it.statement().subject())

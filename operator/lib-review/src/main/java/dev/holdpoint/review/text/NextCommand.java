@@ -6,6 +6,7 @@ import dev.holdpoint.core.flow.WaitCause;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public record NextCommand(String advice, String command) {
         }
         if (cause.reason() == WaitReason.DRAFT
                 && change.getSpec().stillDraft()
-                && change.getSpec().source.pullRequest == null) {
+                && ChangeOrigin.pullRequest(change).isEmpty()) {
             return Optional.of(new NextCommand("To call reviewers, the requester runs:", CommandText.ready(id)));
         }
         if (cause.reason() == WaitReason.STAGING

@@ -4,7 +4,6 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.text.Excerpt;
@@ -44,8 +43,9 @@ public final class PullRequestText {
 
     /** The first line of the description and of the comment, by which Holdpoint finds them again. */
     public String marker() {
-        PullRequestSource source = change.getSpec().source.pullRequest;
-        if (source != null && status.pullRequest != null && source.number.equals(status.pullRequest.number)) {
+        if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest source
+                && status.pullRequest != null
+                && Objects.equals(status.pullRequest.number, source.number())) {
             return PullRequestNotices.marker(change.getSpec().stacks.getFirst());
         }
         return marker(change.getMetadata().getUid());
@@ -70,8 +70,8 @@ public final class PullRequestText {
 
     /** @param roster names the requester */
     public String description(Roster roster) {
-        if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest) {
-            return marker() + "Holdpoint cannot push to the branch of #" + change.getSpec().source.pullRequest.number
+        if (ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest source) {
+            return marker() + "Holdpoint cannot push to the branch of #" + source.number()
                     + ", so its plan is here. Review this pull request. Do not merge by hand: Holdpoint applies the approved plan, then merges both.\n";
         }
         if (ChangeOrigin.of(change) instanceof ChangeOrigin.Unapplied) {
@@ -138,8 +138,7 @@ public final class PullRequestText {
 
     /** @param aboveReview whether an unfolded review follows, which names the stack, the round and the required approvals */
     private String firstLine(String fullReview, boolean aboveReview) {
-        Optional<String> commit =
-                Optional.ofNullable(change.getSpec().source.pullRequest).map(source -> source.commit);
+        Optional<String> commit = ChangeOrigin.pullRequest(change).map(ChangeOrigin.PullRequest::commit);
         String stack = MarkdownText.code(change.getSpec().stacks.getFirst());
         String place = aboveReview
                 ? commit.map(id -> " · commit " + id).orElse("")
@@ -150,14 +149,15 @@ public final class PullRequestText {
 
     /** The paragraph on a planned draft. */
     String howToMarkReady() {
-        PullRequestSource source = change.getSpec().source.pullRequest;
+        Optional<ChangeOrigin.PullRequest> source = ChangeOrigin.pullRequest(change);
         String start = "\nAn approval given now never counts. To call reviewers, ";
-        if (source != null && source.parent == null) {
-            return start + "mark #" + source.number + " as ready for review.\n";
+        if (source.isPresent() && source.get().parent().isEmpty()) {
+            return start + "mark #" + source.get().number() + " as ready for review.\n";
         }
-        String name = source == null
-                ? ChangeIds.of(change).toString()
-                : ChangeIds.of(source.parent).toString();
+        String name = source.flatMap(ChangeOrigin.PullRequest::parent)
+                .map(ChangeIds::of)
+                .orElse(ChangeIds.of(change))
+                .toString();
         return start + "the requester runs:\n\n" + MarkdownText.command(CommandText.ready(name));
     }
 

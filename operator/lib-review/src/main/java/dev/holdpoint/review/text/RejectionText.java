@@ -3,8 +3,10 @@ package dev.holdpoint.review.text;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.RejectionStatus;
 import dev.holdpoint.core.approval.PlannedResources;
+import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -125,8 +127,7 @@ public final class RejectionText {
         return rejection.mayOverrule >= rejection.toOverrule
                 ? " To overrule them, " + rejection.toOverrule + " other people must approve from now on."
                 : " Too few people are on the roster to overrule them. To go ahead without them, "
-                        + (change.getSpec().source.pullRequest == null
-                                        || change.getSpec().source.pullRequest.parent != null
+                        + (ChangeOrigin.of(change).requested() != Requested.PULL_REQUEST
                                 ? "open a separate change with `holdpoint propose --new`"
                                 : "close this pull request and open another from the same branch")
                         + "; its review will name this rejection.";

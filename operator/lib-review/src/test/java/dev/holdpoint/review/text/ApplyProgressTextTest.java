@@ -63,6 +63,8 @@ class ApplyProgressTextTest {
     @Test
     void a_failed_apply_lists_each_result_and_the_next_step() {
         change.getSpec().source.pullRequest = new PullRequestSource();
+        change.getSpec().source.pullRequest.number = 1L;
+        change.getSpec().source.pullRequest.sequence = 1;
         status.phase = Phase.Failed;
         ResourceProgress failed = add("aws_instance.web", EffectName.Replace, ResourceState.Failed);
         failed.completedStep = EffectName.Delete;

@@ -181,6 +181,8 @@ class PullRequestTextTest {
         InfrastructureChange change = change("x", Phase.AwaitingApproval);
         change.getStatus().approvals = "0/1";
         change.getSpec().source.pullRequest = new PullRequestSource();
+        change.getSpec().source.pullRequest.number = 1L;
+        change.getSpec().source.pullRequest.sequence = 1;
         change.getSpec().source.pullRequest.commit = "a".repeat(40);
         Optional<String> review = Optional.of(
                 Review.of(Corpus.model(Corpus.bytes("14-scale-service.json"), Optional.of(EngineComparison.SUBJECT))));

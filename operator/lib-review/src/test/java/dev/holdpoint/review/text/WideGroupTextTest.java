@@ -49,6 +49,7 @@ class WideGroupTextTest {
                 PullRequestTextTest.change(stack, review.isEmpty() ? Phase.Planning : Phase.AwaitingApproval);
         change.getMetadata().setName(name);
         change.getSpec().source.pullRequest = new PullRequestSource();
+        change.getSpec().source.pullRequest.sequence = 1;
         change.getSpec().source.pullRequest.number = 7L;
         GroupMember member = new GroupMember(
                 stack,
