@@ -3,7 +3,7 @@ package dev.holdpoint.controller;
 import dev.holdpoint.controller.ControllerObservation.Round;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
-import dev.holdpoint.core.flow.ChangeFacts;
+import dev.holdpoint.core.flow.CommonFacts;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -22,7 +22,7 @@ record ApplyObserver(ApplyRuns applies, StackQueue stackQueue) {
                     round.branch().source(),
                     basis.get(),
                     stackQueue.forApply(context),
-                    ChangeFactsObserver.isPullRequestUnread(context));
+                    CommonFactsObserver.isPullRequestUnread(context));
         }
         boolean closed = run instanceof ApplyRun.Starting
                 && stackQueue.afterWindow(context).isPresent();
@@ -30,7 +30,7 @@ record ApplyObserver(ApplyRuns applies, StackQueue stackQueue) {
     }
 
     /** A gap in the ledger ends an open change, unless its apply run exists. */
-    ControllerSnapshot afterGap(ChangeContext context, ChangeFacts change) {
+    ControllerSnapshot afterGap(ChangeContext context, CommonFacts change) {
         ApplyRun run = change.phase() == FlowPhase.APPROVED
                 ? applies.ofOwn(context, FlowPhase.APPROVED, change.round())
                 : new ApplyRun.NotStarted();

@@ -51,8 +51,8 @@ final class ChangeDeadline {
         return status.plan == null
                         || status.plan.expires == null
                         || Boolean.TRUE.equals(status.observed)
-                        || ChangeFactsObserver.draft(change) != DraftState.NONE
-                        || (change.getSpec().draft != null && !ChangeFactsObserver.isReported(change))
+                        || CommonFactsObserver.draft(change) != DraftState.NONE
+                        || (change.getSpec().draft != null && !CommonFactsObserver.isReported(change))
                 ? Optional.of(created.plus(IDLE))
                 : Optional.of(Instant.parse(status.plan.expires));
     }

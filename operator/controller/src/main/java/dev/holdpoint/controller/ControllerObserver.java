@@ -6,15 +6,13 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.controller.ControllerObservation.Round;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.flow.Basis;
-import dev.holdpoint.core.flow.ChangeFacts;
+import dev.holdpoint.core.flow.CommonFacts;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.ReplanTurn;
 import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
-import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
@@ -36,7 +34,8 @@ final class ControllerObserver {
     private final ControllerDependencies parts;
     private final Changes changes;
     private final ChangeContextLoader contexts;
-    private final ChangeFactsObserver facts;
+    private final BaseHeads baseHeads;
+    private final CommonFactsObserver facts;
     private final PlanningObserver planning;
     private final ApplyObserver applying;
     private final EndObserver ends;
@@ -51,14 +50,15 @@ final class ControllerObserver {
         this.parts = parts;
         this.changes = changes;
         this.contexts = new ChangeContextLoader(ports);
-        this.facts = new ChangeFactsObserver(parts.successions());
+        this.baseHeads = new BaseHeads(ports, changes);
+        this.facts = new CommonFactsObserver(parts.successions());
         this.planning = new PlanningObserver(ports, parts, changes, splits);
         this.applying = new ApplyObserver(applies, parts.stackQueue());
         this.ends = new EndObserver(ports.runs(), applies, parts, changes, splits);
     }
 
     ControllerObservation observe(InfrastructureChange change) {
-        FlowPhase phase = ChangeFactsObserver.phase(change);
+        FlowPhase phase = CommonFactsObserver.phase(change);
         if (phase == FlowPhase.NEW) {
             return arrived(change);
         }
@@ -68,7 +68,7 @@ final class ControllerObserver {
                 unplanned && !ParentChanges.isSplit(change) ? parts.turns().waiting(change) : Optional.empty();
         if (inLine.isPresent()) {
             // Reads neither Git nor settings, so a waiting change takes no CPU from those that have their turn.
-            ChangeFacts queued = facts.observe(change, Optional.empty());
+            CommonFacts queued = facts.observe(change, Optional.empty());
             return withoutRound(new ControllerSnapshot.Queued(queued, inLine.get()), Optional.empty());
         }
         return switch (contexts.of(change)) {
@@ -79,7 +79,7 @@ final class ControllerObserver {
         };
     }
 
-    private ControllerObservation observe(ChangeContext context, ChangeFacts change) {
+    private ControllerObservation observe(ChangeContext context, CommonFacts change) {
         Optional<ChangeContext> loaded = Optional.of(context);
         if (change.predatesGap() && !change.phase().isEnd() && change.phase() != FlowPhase.APPLYING) {
             return withoutRound(applying.afterGap(context, change), loaded);
@@ -115,22 +115,17 @@ final class ControllerObserver {
     /** Inline edits that name no commit get the base branch's head now, because it may move while they are queued. */
     private ControllerObservation arrived(InfrastructureChange change) {
         QueueTurn turn = parts.turns().turn(change, false);
-        Optional<ChangeContext> context = Optional.empty();
-        try {
-            if (!(turn instanceof QueueTurn.Outside)
-                    && InlineBase.isUnrecorded(change)
-                    && contexts.of(change) instanceof ChangeContextLoader.Found.Set(var found)) {
-                context = Optional.of(found);
-            }
-        } catch (Unavailable | Stalled e) {
-            // The change needs a status to report this. The first reconcile that reads Git records the head.
-            context = Optional.empty();
-        }
-        return withoutRound(new ControllerSnapshot.Arrived(facts.observe(change, context), turn), context);
+        boolean needsBase = !(turn instanceof QueueTurn.Outside) && InlineBase.isUnrecorded(change);
+        return new ControllerObservation(
+                new ControllerSnapshot.Arrived(facts.observe(change, Optional.empty()), turn),
+                needsBase ? baseHeads.of(change) : Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private ControllerSnapshot unverified(InfrastructureChange change, SettingsStanding.NotInForce settings) {
-        ChangeFacts known = facts.observe(change, Optional.empty());
+        CommonFacts known = facts.observe(change, Optional.empty());
         return known.phase() == FlowPhase.APPLYING
                 ? new ControllerSnapshot.Applying(known)
                 : new ControllerSnapshot.Unverified(
@@ -160,12 +155,12 @@ final class ControllerObserver {
     }
 
     private ControllerObservation inRound(
-            ChangeContext context, ChangeFacts change, Function<Round, ControllerSnapshot> observer) {
+            ChangeContext context, CommonFacts change, Function<Round, ControllerSnapshot> observer) {
         Round round = round(context, change);
         return round.with(observer.apply(round));
     }
 
-    private Round round(ChangeContext context, ChangeFacts change) {
+    private Round round(ChangeContext context, CommonFacts change) {
         ChangeBranch.Found branch = DraftChecks.objection(context, changes)
                 .or(() -> OpenChangeLimit.objection(context, changes))
                 .or(() -> parts.pushes().objection(context))

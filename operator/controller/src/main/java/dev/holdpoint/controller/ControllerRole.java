@@ -5,7 +5,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.flow.ApplyRun;
-import dev.holdpoint.core.flow.ChangeFacts;
+import dev.holdpoint.core.flow.CommonFacts;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.Flow;
@@ -102,7 +102,7 @@ final class ControllerRole implements Role {
 
     private boolean report(
             InfrastructureChange change, ControllerObservation seen, FlowDecision<Step> decision, Outcome outcome) {
-        ChangeFacts facts = seen.snapshot().change();
+        CommonFacts facts = seen.snapshot().change();
         ApplyRun apply =
                 seen.snapshot() instanceof ControllerSnapshot.ApplyStarted it ? it.run() : new ApplyRun.NotStarted();
         // The step after JoinQueue reports the place in the queue.
@@ -112,9 +112,7 @@ final class ControllerRole implements Role {
         }
         return reporter.report(change, outcome.after(decision), status -> {
             if (InlineBase.isUnrecorded(change) && !facts.phase().isEnd()) {
-                status.baseCommit = InlineBase.of(change)
-                        .or(() -> seen.context().flatMap(it -> it.refs().at(it.baseRef())))
-                        .orElse(null);
+                status.baseCommit = InlineBase.of(change).or(seen::baseHead).orElse(null);
             }
             revision(status, seen);
             if (!(decision.step() instanceof Step.AwaitLine)) {
@@ -185,7 +183,7 @@ final class ControllerRole implements Role {
             successions.predecessor(change).ifPresent(older -> PreviousRounds.supersedes(status, older));
         } else if (decision.step() instanceof Step.BeginPlanning(var round)
                 && round > status.round
-                && ChangeFactsObserver.draft(change) == DraftState.NONE) {
+                && CommonFactsObserver.draft(change) == DraftState.NONE) {
             PreviousRounds.roundEnds(status, decision.because());
         }
     }
@@ -290,7 +288,7 @@ final class ControllerRole implements Role {
 
     @Override
     public void trouble(InfrastructureChange change, String why, boolean administrator) {
-        FlowPhase stage = ChangeFactsObserver.phase(change);
+        FlowPhase stage = CommonFactsObserver.phase(change);
         if (stage != FlowPhase.NEW && StatusOwner.ofTrouble(stage) == StatusOwner.CONTROLLER) {
             reporter.trouble(change, why, administrator);
         }

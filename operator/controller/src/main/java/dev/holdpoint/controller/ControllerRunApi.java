@@ -91,7 +91,7 @@ final class ControllerRunApi implements RunApi {
         }
         Optional<InfrastructureChange> change = wanted(pod);
         if (change.isEmpty()
-                || !(contextLoader.forRun(change.get()) instanceof ChangeContextLoader.Found.Set(var context))) {
+                || !(contextLoader.withLastFetch(change.get()) instanceof ChangeContextLoader.Found.Set(var context))) {
             return Optional.empty();
         }
         if (pod.kind() != RunKind.APPLY && isOfOtherSettings(pod, context)) {

@@ -2,7 +2,7 @@ package dev.holdpoint.controller;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.controller.pullrequest.ChangeSplitter;
-import dev.holdpoint.core.flow.ChangeFacts;
+import dev.holdpoint.core.flow.CommonFacts;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.LazyFact;
@@ -26,7 +26,7 @@ record EndObserver(
         Changes changes,
         BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits) {
 
-    ControllerSnapshot observe(ChangeContext context, ChangeFacts change) {
+    ControllerSnapshot observe(ChangeContext context, CommonFacts change) {
         ChangeStatus status = context.change().getStatus();
         boolean ended = context.hasEnded();
         // The attestor records an applied change when it has seen the merge: what the base becomes later undoes
@@ -54,7 +54,7 @@ record EndObserver(
                 cleaned || (mergeUnknown && !merged),
                 job.filter(it -> it.ended().isEmpty() && it.unstarted().isEmpty())
                         .isPresent(),
-                ChangeFactsObserver.isPullRequestOpen(context),
+                CommonFactsObserver.isPullRequestOpen(context),
                 new LazyFact<>(() -> ChangeGroup.flowOf(context, changes)),
                 new LazyFact<>(() -> applies.queuedUntil(
                         ChangeGroup.of(context.change(), changes).changes())));

@@ -78,7 +78,7 @@ final class PlanReport {
         plan.counts = counts(template.actions());
         plan.publishedAt = RoundDerivation.publishedAt(sources).toString();
         plan.expires = template.expires().toString();
-        if (!ChangeFactsObserver.isReported(seen.context().orElseThrow().change())
+        if (!CommonFactsObserver.isReported(seen.context().orElseThrow().change())
                 && seen.snapshot().change().draft() != DraftState.DRAFT) {
             PreviousRounds.compare(status, seen.context().orElseThrow(), preview);
         }

@@ -107,8 +107,7 @@ final class PlanningObserver {
                 new ControllerSnapshot.PlanRuns(
                         plan, render, new LazyFact<>(() -> waiting.before(context.uid(), job.orElseThrow()))),
                 review(round, rendered));
-        var details = new ControllerObservation.Planning(rendered, split, gate);
-        return new ControllerObservation(snapshot, Optional.of(context), Optional.of(round), Optional.of(details));
+        return round.with(snapshot, Optional.of(new ControllerObservation.Planning(rendered, split, gate)));
     }
 
     private QueueTurn turn(Round round, QueuePosition stack) {
@@ -165,8 +164,8 @@ final class PlanningObserver {
                 rendered.isPresent()
                         && rendered.map(Rendered::previewCommit)
                                 .equals(round.branch().standing().map(ChangeBranch.Standing::head)),
-                ChangeFactsObserver.isReported(context.change()),
-                ChangeFactsObserver.isPullRequestOpen(context) || ChangeFactsObserver.isPullRequestUnread(context),
+                CommonFactsObserver.isReported(context.change()),
+                CommonFactsObserver.isPullRequestOpen(context) || CommonFactsObserver.isPullRequestUnread(context),
                 ChangeGroup.isMember(context.change()),
                 new LazyFact<>(() -> unplannedMembers(context)));
     }
@@ -201,7 +200,7 @@ final class PlanningObserver {
 
     /** The API server lets nobody replace the plan in the status within a round. */
     private static boolean reportsAnother(InfrastructureChange change, String previewCommit) {
-        return ChangeFactsObserver.isReported(change) && !previewCommit.equals(change.getStatus().plan.head);
+        return CommonFactsObserver.isReported(change) && !previewCommit.equals(change.getStatus().plan.head);
     }
 
     /** A plan, or an error of the engine, shows that the stack was allowed to run the edits. */

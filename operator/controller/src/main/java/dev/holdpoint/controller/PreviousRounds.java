@@ -40,7 +40,7 @@ final class PreviousRounds {
             return;
         }
         // Reviewers have not read a draft, so they compare with the round before it.
-        boolean draft = ChangeFactsObserver.draft(older) != DraftState.NONE;
+        boolean draft = CommonFactsObserver.draft(older) != DraftState.NONE;
         PreviousRound previous =
                 !draft && (isReviewed(before) || before.previousRound == null) ? latest(before) : before.previousRound;
         if (previous != null && (previous.head != null || previous.findings != null)) {

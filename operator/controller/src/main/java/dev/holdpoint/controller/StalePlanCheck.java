@@ -27,7 +27,7 @@ record StalePlanCheck(RoundReader rounds) {
                 || stage == FlowPhase.REJECTED
                 || stage == FlowPhase.DRAFTED;
         PlanStatus shown = context.change().getStatus().plan;
-        if (plan.isEmpty() && stage == FlowPhase.REFUSED && ChangeFactsObserver.isReported(context.change())) {
+        if (plan.isEmpty() && stage == FlowPhase.REFUSED && CommonFactsObserver.isReported(context.change())) {
             // Retention freed the plan. A lifted guard or a new state must still start a new round.
             return new StateView(context.state()).basis(shown, context.settings());
         }

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** The facts that the controller decides on in one reconcile. Each phase has a record with only the facts that it reads. */
 public sealed interface ControllerSnapshot {
-    ChangeFacts change();
+    CommonFacts change();
 
     /** A change that needs a turn in the plan queue. Its plan also waits while another apply blocks {@code stackQueue}. */
     sealed interface Unplanned extends ControllerSnapshot {
@@ -23,21 +23,21 @@ public sealed interface ControllerSnapshot {
     }
 
     /** The change has no status yet. */
-    record Arrived(ChangeFacts change, QueueTurn turn) implements ControllerSnapshot {}
+    record Arrived(CommonFacts change, QueueTurn turn) implements ControllerSnapshot {}
 
     /** The change waits in the plan queue. */
-    record Queued(ChangeFacts change, QueueTurn.Waiting turn) implements ControllerSnapshot {}
+    record Queued(CommonFacts change, QueueTurn.Waiting turn) implements ControllerSnapshot {}
 
     /** The stack's settings are not in force, so neither Git nor the ledger was read. */
-    record Unverified(ChangeFacts change, SettingsStanding.NotInForce settings, Optional<String> failure)
+    record Unverified(CommonFacts change, SettingsStanding.NotInForce settings, Optional<String> failure)
             implements ControllerSnapshot {}
 
     /** The ledger lost entries since this open change was created, and its commits may be lost too. */
-    record PredatesGap(ChangeFacts change) implements ControllerSnapshot {}
+    record PredatesGap(CommonFacts change) implements ControllerSnapshot {}
 
     /** Pending or Open. {@code plan} is the first plan run, which is read only until the first push of the branch. */
     record Preparing(
-            ChangeFacts change,
+            CommonFacts change,
             SourceStatus source,
             Optional<Run> plan,
             QueuePosition stackQueue,
@@ -50,7 +50,7 @@ public sealed interface ControllerSnapshot {
      * @param missingPermission why the commit may not be planned yet; empty if it needs no permission or has it
      */
     record Planning(
-            ChangeFacts change,
+            CommonFacts change,
             SourceStatus source,
             Basis basis,
             boolean overruled,
@@ -86,7 +86,7 @@ public sealed interface ControllerSnapshot {
      * @param editsChanged whether the edits are now refused with other findings than the status shows
      */
     record Refused(
-            ChangeFacts change,
+            CommonFacts change,
             SourceStatus source,
             Basis basis,
             ReplanTurn replan,
@@ -94,25 +94,25 @@ public sealed interface ControllerSnapshot {
             boolean editsChanged)
             implements InRound {}
 
-    record Drafted(ChangeFacts change, SourceStatus source, Basis basis) implements InRound {}
+    record Drafted(CommonFacts change, SourceStatus source, Basis basis) implements InRound {}
 
-    record Reviewed(ChangeFacts change, SourceStatus source, Basis basis) implements InRound {}
+    record Reviewed(CommonFacts change, SourceStatus source, Basis basis) implements InRound {}
 
-    record AwaitingApproval(ChangeFacts change, SourceStatus source, Basis basis, ReplanTurn replan)
+    record AwaitingApproval(CommonFacts change, SourceStatus source, Basis basis, ReplanTurn replan)
             implements InRound {}
 
-    record Rejected(ChangeFacts change, SourceStatus source, Basis basis, ReplanTurn replan) implements InRound {}
+    record Rejected(CommonFacts change, SourceStatus source, Basis basis, ReplanTurn replan) implements InRound {}
 
     /** Approved, without an apply run. {@code pullRequestUnread} means that the forge's pull request is missing or unreadable. */
     record Approved(
-            ChangeFacts change, SourceStatus source, Basis basis, QueuePosition applyQueue, boolean pullRequestUnread)
+            CommonFacts change, SourceStatus source, Basis basis, QueuePosition applyQueue, boolean pullRequestUnread)
             implements InRound {}
 
     /** Approved, with an apply run. {@code windowClosed} means that the apply window closed while its pod was starting. */
-    record ApplyStarted(ChangeFacts change, ApplyRun run, boolean windowClosed) implements ControllerSnapshot {}
+    record ApplyStarted(CommonFacts change, ApplyRun run, boolean windowClosed) implements ControllerSnapshot {}
 
     /** The apply run has the state lock, and the attestor follows it. */
-    record Applying(ChangeFacts change) implements ControllerSnapshot {}
+    record Applying(CommonFacts change) implements ControllerSnapshot {}
 
     /**
      * @param failure how the apply run ended, if it failed
@@ -123,7 +123,7 @@ public sealed interface ControllerSnapshot {
      * @param groupQueuedUntil when the last of the group's apply pods got its node, or now if one waits for room
      */
     record Ended(
-            ChangeFacts change,
+            CommonFacts change,
             Optional<String> failure,
             Optional<String> mergedByMembers,
             boolean merged,

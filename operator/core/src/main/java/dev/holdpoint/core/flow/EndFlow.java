@@ -24,7 +24,7 @@ final class EndFlow {
         return ending(seen.change(), seen.failure(), new Step.Wait(), UNRECORDED, Actor.HOLDPOINT);
     }
 
-    private static boolean isToBeMerged(ChangeFacts change) {
+    private static boolean isToBeMerged(CommonFacts change) {
         return change.phase() == FlowPhase.APPLIED && !change.partial();
     }
 
@@ -70,7 +70,7 @@ final class EndFlow {
 
     /** The message stays in the status for those who look a week later. A failed change shows only its outcome. */
     private static FlowDecision<Step> ending(
-            ChangeFacts change, Optional<String> failure, Step step, String progress, Actor next) {
+            CommonFacts change, Optional<String> failure, Step step, String progress, Actor next) {
         String end = switch (change.phase()) {
             case WITHDRAWN ->
                 change.withdrawal().map(why -> "withdrawn: " + why).orElse("withdrawn");
@@ -101,7 +101,7 @@ final class EndFlow {
                 : Flow.decision(step, end + progress, next);
     }
 
-    static String expired(ChangeFacts change) {
+    static String expired(CommonFacts change) {
         if (change.predatesGap()) {
             return "expired: the ledger lost entries, which ends all earlier changes; "
                     + change.requested().planAgain();

@@ -71,13 +71,13 @@ public final class Flow {
     /** Until an apply run exists, the team's merge, a withdrawal, a newer change and expiry come before all other steps. */
     private static FlowDecision<Step> unlessEnding(
             ControllerSnapshot seen, Instant now, Supplier<FlowDecision<Step>> otherwise) {
-        ChangeFacts change = seen.change();
+        CommonFacts change = seen.change();
         return endedByPerson(change)
                 .or(() -> change.expires().filter(end -> !now.isBefore(end)).map(end -> expire(change)))
                 .orElseGet(otherwise);
     }
 
-    private static Optional<FlowDecision<Step>> endedByPerson(ChangeFacts change) {
+    private static Optional<FlowDecision<Step>> endedByPerson(CommonFacts change) {
         if (change.observes() && change.mergedByTeam()) {
             return Optional.of(end(FlowPhase.MERGED, ObserveFlow.MERGED));
         }
@@ -85,11 +85,11 @@ public final class Flow {
                 .or(() -> change.supersededBy().map(newer -> end(FlowPhase.SUPERSEDED, "superseded by " + newer)));
     }
 
-    private static Optional<FlowDecision<Step>> withdraw(ChangeFacts change) {
+    private static Optional<FlowDecision<Step>> withdraw(CommonFacts change) {
         return change.withdrawal().map(why -> end(FlowPhase.WITHDRAWN, "withdrawn: " + why));
     }
 
-    private static FlowDecision<Step> expire(ChangeFacts change) {
+    private static FlowDecision<Step> expire(CommonFacts change) {
         return end(FlowPhase.EXPIRED, EndFlow.expired(change));
     }
 

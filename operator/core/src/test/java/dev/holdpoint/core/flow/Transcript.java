@@ -51,7 +51,7 @@ final class Transcript {
     }
 
     static ControllerSnapshot controller(Map<String, String> f) {
-        ChangeFacts change = change(f);
+        CommonFacts change = change(f);
         FlowPhase phase = change.phase();
         SourceStatus source = source(f.getOrDefault("source", "built"));
         ApplyRun apply = apply(f.getOrDefault("apply", "none"));
@@ -103,8 +103,8 @@ final class Transcript {
         };
     }
 
-    private static ChangeFacts change(Map<String, String> f) {
-        return new ChangeFacts(
+    private static CommonFacts change(Map<String, String> f) {
+        return new CommonFacts(
                 FlowPhase.valueOf(f.getOrDefault("stage", "NEW")),
                 Integer.parseInt(f.getOrDefault("round", "1")),
                 switch (f.getOrDefault("edits", "pushed")) {
@@ -122,7 +122,7 @@ final class Transcript {
                 yes(f, "merged"));
     }
 
-    private static ControllerSnapshot planning(Map<String, String> f, ChangeFacts change, SourceStatus source) {
+    private static ControllerSnapshot planning(Map<String, String> f, CommonFacts change, SourceStatus source) {
         return new ControllerSnapshot.Planning(
                 change,
                 source,

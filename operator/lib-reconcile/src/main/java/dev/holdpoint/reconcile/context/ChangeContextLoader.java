@@ -54,8 +54,8 @@ public final class ChangeContextLoader {
         return load(change, refs -> mayLackCommits(change, refs), false);
     }
 
-    /** The same for a run that asks for its inputs. The first plan run asks while the change's branch is being pushed, and must not wait. */
-    public Found forRun(InfrastructureChange change) {
+    /** The same without a fetch for the change's own commits. The first plan run asks while they are being pushed, and must not wait. */
+    public Found withLastFetch(InfrastructureChange change) {
         return load(change, refs -> false, false);
     }
 

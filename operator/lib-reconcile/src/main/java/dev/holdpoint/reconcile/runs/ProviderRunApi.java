@@ -76,7 +76,7 @@ public final class ProviderRunApi implements RunApi {
                 .isEmpty()) {
             return Optional.empty();
         }
-        return switch (new ChangeContextLoader(ports).forRun(change)) {
+        return switch (new ChangeContextLoader(ports).withLastFetch(change)) {
             case ChangeContextLoader.Found.Set(var context) ->
                 Optional.of(new Stack(
                                 context.stack(),

@@ -6,7 +6,7 @@ import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.Basis;
-import dev.holdpoint.core.flow.ChangeFacts;
+import dev.holdpoint.core.flow.CommonFacts;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.FlowDecision;
@@ -54,7 +54,7 @@ record ControllerModel(World world, Change change) {
     }
 
     private ControllerSnapshot snapshot() {
-        ChangeFacts facts = new ChangeFacts(
+        CommonFacts facts = new CommonFacts(
                 change.phase,
                 change.number,
                 change.source == 0 ? Requested.PROPOSAL : Requested.PULL_REQUEST,

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param predatesGap whether the signers have continued after lost ledger entries since the change was created
  * @param mergedByTeam whether the team merged the edits itself, as it does on a stack that only observes
  */
-public record ChangeFacts(
+public record CommonFacts(
         FlowPhase phase,
         int round,
         Requested requested,

@@ -6,7 +6,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.PullRequestStatus;
 import dev.holdpoint.core.apply.StackMode;
-import dev.holdpoint.core.flow.ChangeFacts;
+import dev.holdpoint.core.flow.CommonFacts;
 import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.ports.change.ChangeOperation;
@@ -17,17 +17,17 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.edits.OnBase;
 import java.util.Optional;
 
-/** Reads the {@link ChangeFacts} that every phase has, and the facts in a status that several phases use. */
-record ChangeFactsObserver(Successions successions) {
+/** Reads the {@link CommonFacts} that every phase has, and the facts in a status that several phases use. */
+record CommonFactsObserver(Successions successions) {
 
-    /** @param context empty while the change is queued, or its settings are not in force */
-    ChangeFacts observe(InfrastructureChange change, Optional<ChangeContext> context) {
+    /** @param context empty while the change is new or queued, or its settings are not in force */
+    CommonFacts observe(InfrastructureChange change, Optional<ChangeContext> context) {
         Optional<ChangeStatus> status = Optional.ofNullable(change.getStatus());
         FlowPhase phase = phase(change);
         boolean observed = status.map(it -> it.observed).orElse(false);
         boolean predatesGap = context.filter(ChangeContext::predatesGap).isPresent();
-        boolean open = phase != FlowPhase.NEW && !phase.isEnd() && !predatesGap;
-        return new ChangeFacts(
+        boolean open = !phase.isEnd() && !predatesGap;
+        return new CommonFacts(
                 phase,
                 status.map(it -> it.round).orElse(1),
                 ChangeOperation.of(change).requested(ChangeOrigin.of(change)),
@@ -40,7 +40,7 @@ record ChangeFactsObserver(Successions successions) {
                 predatesGap,
                 Withdrawals.isMergedByTeam(change)
                         || (open
-                                && context.filter(ChangeFactsObserver::isMergedInGit)
+                                && context.filter(CommonFactsObserver::isMergedInGit)
                                         .isPresent()));
     }
 
