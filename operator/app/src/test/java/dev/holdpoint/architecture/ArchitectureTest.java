@@ -2,13 +2,24 @@ package dev.holdpoint.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.PullRequestSource;
+import dev.holdpoint.api.UnappliedSource;
+import dev.holdpoint.core.flow.CommonFacts;
+import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
+import dev.holdpoint.core.flow.pullrequest.MergeSnapshot;
+import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.review.derive.VerdictFacts;
+import java.lang.reflect.RecordComponent;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +58,54 @@ class ArchitectureTest {
                                 && Set.of("message", "nextActor", "waiting").contains(access.getName()))
                         .map(access -> access.getOriginOwner().getSimpleName()))
                 .containsOnly("ChangeProgress", "WaitStatuses", "StatusWriter", "PrunedItemStore");
+    }
+
+    @Test
+    void only_the_parser_and_the_creators_of_changes_access_a_source() {
+        assertThat(Stream.of(ChangeSource.class, PullRequestSource.class, UnappliedSource.class)
+                        .flatMap(source -> CODE.get(source).getFieldAccessesToSelf().stream())
+                        .map(access -> outermost(access.getOriginOwner()).getSimpleName()))
+                .as("other classes ask ChangeOrigin or ChangeOperation")
+                .containsOnly(
+                        "ChangeSpec",
+                        "ChangeOrigin",
+                        "ChangeOperation",
+                        "PrunedItemStore",
+                        "Proposer",
+                        "Reapply",
+                        "StateChanges",
+                        "PullRequestPlanner",
+                        "SourceChanges",
+                        "UnappliedChangeFactory");
+    }
+
+    private static JavaClass outermost(JavaClass type) {
+        return type.getEnclosingClass().map(ArchitectureTest::outermost).orElse(type);
+    }
+
+    @Test
+    void no_record_in_a_snapshot_of_the_operator_has_more_than_12_components() {
+        Set<Class<?>> types = new HashSet<>();
+        Stream.of(ControllerSnapshot.class, PullRequestSnapshot.class, IntakeSnapshot.class, MergeSnapshot.class)
+                .forEach(snapshot -> collectFacts(snapshot, types));
+
+        assertThat(types)
+                .contains(ControllerSnapshot.Planning.class, ControllerSnapshot.Review.class, CommonFacts.class);
+        assertThat(types)
+                .filteredOn(type -> type.isRecord() && type.getRecordComponents().length > 12)
+                .isEmpty();
+    }
+
+    /** The type, its nested types and their components. */
+    private static void collectFacts(Class<?> type, Set<Class<?>> found) {
+        if (type.getName().startsWith("dev.holdpoint.") && found.add(type)) {
+            Stream.concat(
+                            Stream.of(type.getDeclaredClasses()),
+                            Stream.ofNullable(type.getRecordComponents())
+                                    .flatMap(Stream::of)
+                                    .map(RecordComponent::getType))
+                    .forEach(part -> collectFacts(part, found));
+        }
     }
 
     @TestFactory
