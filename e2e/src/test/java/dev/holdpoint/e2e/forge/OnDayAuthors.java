@@ -142,7 +142,8 @@ abstract class OnDayAuthors extends OnBusyStacks {
             revisions.put(revision.name(), revision);
             create(proposal, spec -> {
                 spec.title = revision.name();
-                spec.stacks = stacksOf(revision).limit(1).toList();
+                // As with `propose`, a revision names the stack of the change that it supersedes.
+                spec.stacks = stacksOf(pull.revisions.getFirst()).limit(1).toList();
                 spec.supersedes = older.map(DayRevision::name).orElse(null);
                 spec.source = new ChangeSource();
                 spec.source.files =

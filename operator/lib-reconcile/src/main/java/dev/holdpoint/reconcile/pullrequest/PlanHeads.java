@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Decides which commits of a pull request show a change's current plan. A review names a commit and not a plan, so it counts only
@@ -73,8 +74,11 @@ public final class PlanHeads {
                         || (isMaintained(change)
                                 && isHere(edits)
                                 && context.isSignedByOperator(source)
-                                && ThreeWayMerge.giveTheSame(
-                                        repository, MergeRule.of(change), commits.base(), source, edits)))
+                                // The source can conflict with a base branch that has some of its edits already.
+                                && Stream.of(source, commit)
+                                        .distinct()
+                                        .anyMatch(it -> ThreeWayMerge.giveTheSame(
+                                                repository, MergeRule.of(change), commits.base(), it, edits))))
                 .isPresent();
     }
 
