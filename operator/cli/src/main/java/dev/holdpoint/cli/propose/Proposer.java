@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Opens one change from a checkout, for {@code propose} and for the MCP server. */
 public final class Proposer {
@@ -242,7 +243,7 @@ public final class Proposer {
                 && replace.isEmpty()
                 && request.scope().isWhole();
         List<InfrastructureStack> chosen = stackName == null
-                ? StackChoice.of(stacks, tree.root(), edited, together)
+                ? withRevisedStackFirst(StackChoice.of(stacks, tree.root(), edited, together), stacks, tree, together)
                 : StackChoice.withRootsOf(
                         StackChoice.named(stacks, stackName),
                         stacks,
@@ -278,7 +279,8 @@ public final class Proposer {
         Optional<InfrastructureChange> earlier = revised.or(() -> tree.proposed(name)
                 .filter(it -> !request.separate())
                 .flatMap(it -> cluster.change(namespace, it))
-                .filter(it -> isRevisable(it) && isOwnOrWarn(it, asked.requester)));
+                .filter(it ->
+                        it.getSpec().stacks.contains(name) && isRevisable(it) && isOwnOrWarn(it, asked.requester)));
         if (!paths.isEmpty()) {
             asked.source.baseCommit = tree.forkFrom(origin.base())
                     .or(() -> tree.forkFrom(from))
@@ -286,7 +288,8 @@ public final class Proposer {
                     .orElseThrow();
         }
         InfrastructureChange change = create(asked, request.title(), earlier);
-        tree.remember(name, change.getMetadata().getName());
+        chosen.forEach(one ->
+                tree.remember(one.getMetadata().getName(), change.getMetadata().getName()));
         if (change.getSpec().source.baseCommit == null && !Collections.disjoint(paths, edits.outdated())) {
             warnings.accept(
                     "the installed Holdpoint is too old to merge edits, so this change undoes newer commits to its files. Run `git rebase --autostash "
@@ -297,6 +300,24 @@ public final class Proposer {
                         + (chosen.size() == 1 ? " for the stack " : " for the stacks ") + StackChoice.names(chosen)
                         + (change.getSpec().supersedes == null ? "" : "; it replaces " + change.getSpec().supersedes));
         return new Opened(change, leftOut, origin.repository().getSpec().forge != null);
+    }
+
+    /** A revision must name the stack of the change that it supersedes, also if it now edits more stacks, or fewer. */
+    private List<InfrastructureStack> withRevisedStackFirst(
+            List<InfrastructureStack> chosen, List<InfrastructureStack> all, WorkingTree tree, boolean together) {
+        Stream<InfrastructureStack> revised = chosen.stream()
+                .filter(any -> together && !request.separate())
+                .flatMap(it ->
+                        tree
+                                .proposed(it.getMetadata().getName())
+                                .flatMap(name -> cluster.change(namespace, name))
+                                .stream())
+                .filter(it -> isRevisable(it) && it.getSpec().requester.equals(cluster.user()))
+                .limit(1)
+                .flatMap(it -> all.stream()
+                        .filter(stack ->
+                                it.getSpec().stacks.contains(stack.getMetadata().getName())));
+        return Stream.concat(revised, chosen.stream()).distinct().toList();
     }
 
     /** Avoids the operations' names, which read like the actions of a plan. */

@@ -2,94 +2,30 @@ package dev.holdpoint.cli.propose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.MemberStatus;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestSource;
-import dev.holdpoint.api.RepositorySpec;
-import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
-import dev.holdpoint.cli.state.StateCli;
-import dev.holdpoint.testing.KubeServer;
-import dev.holdpoint.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An agent goes on in a checkout that lacks the merge of its applied change. The test plays the operator. */
-final class UnpulledCheckoutTest {
-    private static final String OLD = block("old");
+/** An agent goes on in a checkout that lacks the merge of its applied change. */
+final class UnpulledCheckoutTest extends OnAgentCheckout {
     private static final String A = block("a");
     private static final String B = block("b");
     private static final String C = block("c");
-
-    private final KubeServer server = new KubeServer();
-
-    @TempDir
-    Path folder;
-
-    private Path origin;
-    private Path agent;
-
-    private static String block(String name) {
-        return "resource \"terraform_data\" \"%s\" {\n  input = \"%s\"\n}\n".formatted(name, name);
-    }
-
-    @BeforeEach
-    void install() throws IOException {
-        origin = Files.createDirectories(folder.resolve("origin/shop")).getParent();
-        agent = folder.resolve("agent");
-        String identity = "git config user.name Ada && git config user.email ada@shop.example";
-        Files.writeString(origin.resolve("shop/main.tf"), OLD);
-        shell(origin, "git init -qb main && " + identity + " && git add -A && git commit -qm Start");
-        shell(folder, "git clone -q origin agent && cd agent && " + identity);
-
-        ChangeRepository repository = new ChangeRepository();
-        repository.getMetadata().setName("infra");
-        repository.setSpec(new RepositorySpec());
-        repository.getSpec().url = shell(agent, "git remote get-url origin").strip();
-        repository.getSpec().baseBranch = "main";
-        server.client().resource(repository).create();
-        InfrastructureStack stack = new InfrastructureStack();
-        stack.getMetadata().setName("shop");
-        stack.setSpec(new StackSpec());
-        stack.getSpec().repository = "infra";
-        stack.getSpec().path = "shop";
-        server.client().resource(stack).create();
-        server.whenCreated(object -> {
-            if (object.path("kind").asText().equals("SelfSubjectReview")) {
-                object.putObject("status").putObject("userInfo").put("username", "agent");
-            } else {
-                object.putObject("status")
-                        .put("phase", "AwaitingApproval")
-                        .put("round", 1)
-                        .put("message", "waiting for approvals");
-            }
-            return object;
-        });
-    }
-
-    @AfterEach
-    void close() {
-        server.close();
-    }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -203,14 +139,6 @@ final class UnpulledCheckoutTest {
         assertThat(edits(proposed("Next"))).containsExactly("Create shop/a.tf", "Delete shop/b.tf");
     }
 
-    private void write(String name, String text) throws IOException {
-        Files.writeString(agent.resolve("shop").resolve(name), text);
-    }
-
-    private static String shell(Path where, String commands) {
-        return Processes.must(where, "sh", "-ec", commands);
-    }
-
     private void paste(Cli stopped) {
         assertThat(stopped.exit()).as(stopped.output()).isEqualTo(Exit.REFUSED);
         shell(
@@ -232,35 +160,5 @@ final class UnpulledCheckoutTest {
         change.getStatus().outcome.merged = shell(origin, "git add -A && git commit -qm Merge && git rev-parse HEAD")
                 .strip();
         server.client().resource(change).updateStatus();
-    }
-
-    private Cli propose(String title) throws IOException {
-        String kubeconfig = StateCli.on(server, folder).kubeconfig().toString();
-        return Cli.run(
-                new ProposeCommand(),
-                "-C",
-                agent.toString(),
-                "--kubeconfig",
-                kubeconfig,
-                "--title",
-                title,
-                "--no-scan");
-    }
-
-    private InfrastructureChange proposed(String title) throws IOException {
-        Cli said = propose(title);
-        assertThat(said.exit()).as(said.output()).isEqualTo(Exit.DONE);
-        return changes()
-                .filter(it -> it.getSpec().title.equals(title))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private Stream<InfrastructureChange> changes() {
-        return server.client().resources(InfrastructureChange.class).inAnyNamespace().list().getItems().stream();
-    }
-
-    private static Stream<String> edits(InfrastructureChange change) {
-        return change.getSpec().source.files.stream().map(it -> it.operation + " " + it.path);
     }
 }
