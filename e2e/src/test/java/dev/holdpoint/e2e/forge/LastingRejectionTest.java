@@ -176,6 +176,7 @@ class LastingRejectionTest extends OnBusyStacks {
         settle();
 
         assertThat(phases(2)).containsValue(Phase.Rejected);
+        assertThat(stacks.changes(number, 2).get("app").getStatus().nextActor).isEqualTo("approvers");
         assertThat(stacks.state("app")).doesNotContain("unwanted");
         assertThat(comment())
                 .contains(

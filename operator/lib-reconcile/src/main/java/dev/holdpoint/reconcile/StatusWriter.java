@@ -101,7 +101,7 @@ public final class StatusWriter {
 
     /** Writes the status if the edit changes it. Returns true when something was written. */
     public boolean report(InfrastructureChange seen, Hold hold, Consumer<ChangeStatus> edit) {
-        Actor actor = hold.next();
+
         String message = hold.because();
         InfrastructureChange copy = json.clone(seen);
         ChangeStatus status = copy.getStatus() == null ? new ChangeStatus() : copy.getStatus();
@@ -112,6 +112,11 @@ public final class StatusWriter {
         apply(edit, status);
         ChangeStep.afterTransition(
                 Objects.requireNonNullElseGet(seen.getStatus(), ChangeStatus::new), status, clock.instant());
+        // A rejection that outlasts a revision waits for its author to look again.
+        Actor actor = hold.cause().reason() == WaitReason.REJECTION
+                        && ChangeProgress.of(status).awaitsRejecters()
+                ? Actor.APPROVERS
+                : hold.next();
         Optional<PullRequestStatus> troubled =
                 Optional.ofNullable(status.pullRequest).filter(pull -> pull.problem != null);
         boolean administrator = troubled.filter(pull -> Actor.PLATFORM.word().equals(pull.nextActor))
