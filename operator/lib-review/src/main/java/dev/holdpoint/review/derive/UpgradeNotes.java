@@ -6,18 +6,20 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.scan.ProviderRequirement;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.scan.VersionRange;
+import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.review.scan.StackScope;
 import dev.holdpoint.review.scan.StaticScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells reviewers about another engine release, other provider versions and new local modules. A plan shows none of them. */
+/** Tells reviewers about another engine release, other provider versions, new local modules and another backend. A plan shows none of them. */
 public final class UpgradeNotes {
     private static final int MAX_MODULES = 20;
 
@@ -45,6 +47,10 @@ public final class UpgradeNotes {
         if (stack.providerDownloads != null) {
             notes.addAll(providers(constraints(stack, before), constraints(stack, after)));
         }
+        if (stack.backend != null) {
+            backend(StaticScan.backend(before, stack), StaticScan.backend(after, stack))
+                    .ifPresent(notes::add);
+        }
         if (StackScope.followsCalls(stack)) {
             Set<String> old = StackScope.localModules(stack, before);
             StackScope.localModules(stack, after).stream()
@@ -71,6 +77,29 @@ public final class UpgradeNotes {
                         stack.engine.name + " is " + (VersionRange.compare(from, to) > 0 ? "downgraded" : "upgraded")
                                 + " from " + from + " to " + to + ".",
                         "Read the engine's upgrade notes."));
+    }
+
+    /** Names no value, because a backend block can contain a credential. */
+    private static Optional<ScanFinding> backend(Map<String, String> before, Map<String, String> after) {
+        List<String> edited = Stream.concat(
+                        Stream.of("type"),
+                        Stream.concat(before.keySet().stream(), after.keySet().stream())
+                                .filter(S3Backend::isArgument))
+                .distinct()
+                .sorted()
+                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .toList();
+        return edited.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ScanFinding(
+                        "scan-backend-edit",
+                        "(backend)",
+                        0,
+                        0,
+                        "The backend block changes " + String.join(", ", edited)
+                                + ". Holdpoint keeps only the backend in the stack's spec.backend current and locked.",
+                        "Revert the edit, or have the same edit of spec.backend signed. Otherwise a laptop may apply without the lock, or against an empty state.",
+                        ScanFinding.Weight.ASK));
     }
 
     private static List<ScanFinding> providers(Map<String, String> before, Map<String, String> after) {

@@ -8,6 +8,7 @@ import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.core.scan.BackendArguments;
 import dev.holdpoint.core.scan.BlindSpots;
 import dev.holdpoint.core.scan.Capabilities;
 import dev.holdpoint.core.scan.CapabilitySettings;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -204,6 +206,11 @@ public final class StaticScan {
     /** The providers that the root module and the modules that it calls need. */
     public static List<ProviderRequirement> providers(Tree tree, StackSpec stack) {
         return ProviderRequirement.of(tree, loading(stack));
+    }
+
+    /** The arguments of the root module's {@code backend} block, and its {@code type}. Empty without such a block. */
+    public static SortedMap<String, String> backend(Tree tree, StackSpec stack) {
+        return BackendArguments.of(tree, loading(stack));
     }
 
     /** See {@link EditedBlocks#between}. */
