@@ -90,6 +90,14 @@ final class DayOracle {
         return others > QUORUM || approvals.stream().anyMatch(it -> it.answers(no));
     }
 
+    /** Whether a person's last word on this revision was an approval. */
+    boolean approvedLast(String person, DayRevision revision) {
+        return words.reversed().stream()
+                .filter(it -> it.person().equals(person) && it.revision().equals(revision))
+                .limit(1)
+                .anyMatch(it -> it.decision() == Decision.APPROVE);
+    }
+
     /** Whether enough people have approved this revision, ever. */
     boolean isApproved(DayRevision revision) {
         return words.stream()

@@ -188,6 +188,11 @@ abstract class OnRandomDay extends OnBusyDay {
     void giveIn(DayPullRequest pull, boolean withdraw) throws IOException {
         for (String person : rejecters(pull)) {
             if (SIGNERS.contains(person)) {
+                // A withdrawal takes back the person's last vote, so an approver needs another for their earlier
+                // rejection.
+                if (withdraw && oracle.approvedLast(person, pull.last())) {
+                    sign(person, pull, WITHDRAW);
+                }
                 sign(person, pull, withdraw ? WITHDRAW : APPROVE);
             } else if (withdraw || !APPROVERS.contains(person)) {
                 unreject(person, pull);
