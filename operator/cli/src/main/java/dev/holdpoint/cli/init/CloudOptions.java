@@ -14,6 +14,9 @@ import picocli.CommandLine.Option;
 
 /** The flags of {@code init} that name cloud identities. */
 final class CloudOptions {
+    /** MinIO has the token service of AWS, and its own ARNs. */
+    private static final String ROLE = AwsProfile.ROLE + "|^arn:minio:iam:[a-z0-9-]{0,32}::role/[A-Za-z0-9_-]{1,64}$";
+
     private static final String GOOGLE_ACCOUNT = "[a-z0-9._-]+@[a-z0-9.-]+\\.gserviceaccount\\.com";
     private static final String GUID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
@@ -92,8 +95,8 @@ final class CloudOptions {
     /** The flags that take a value for all stacks, or {@code STACK=VALUE} for one. */
     enum Flag {
         AWS_ACCOUNT("[0-9]{12}", "an account ID of 12 digits"),
-        AWS_PLAN_ROLE(AwsProfile.ROLE, "an ARN such as arn:aws:iam::123456789012:role/plan"),
-        AWS_APPLY_ROLE(AwsProfile.ROLE, "an ARN such as arn:aws:iam::123456789012:role/apply"),
+        AWS_PLAN_ROLE(ROLE, "an ARN such as arn:aws:iam::123456789012:role/plan"),
+        AWS_APPLY_ROLE(ROLE, "an ARN such as arn:aws:iam::123456789012:role/apply"),
         AWS_REGION(AwsProfile.REGION, "a region such as eu-central-1"),
         GOOGLE_PROVIDER(
                 "((https:)?//iam\\.googleapis\\.com/)?projects/[0-9]+/locations/global/workloadIdentityPools/[a-z0-9-]+/providers/[a-z0-9-]+",

@@ -1,6 +1,8 @@
 package dev.holdpoint.cli.install;
 
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.Namespaces;
@@ -13,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The attestor's access key for the bucket of the state copies, which {@code install} takes from its environment. */
+/** The attestor's access key for the buckets of state copies and backends, which {@code install} takes from its environment. */
 final class BucketKey {
     private static final String ID = "HOLDPOINT_COPIES_ACCESS_KEY_ID";
     private static final String SECRET = "HOLDPOINT_COPIES_SECRET_ACCESS_KEY";
@@ -29,12 +31,21 @@ final class BucketKey {
         this.secret = secret;
     }
 
-    /** Empty if the environment has no key, or no repository has state copies. */
-    static Optional<BucketKey> of(Map<String, String> environment, List<ChangeRepository> repositories, boolean kms) {
+    /** Empty if the environment has no key, or no repository has a bucket. An observed one counts, for its later cutover. */
+    static Optional<BucketKey> of(
+            Map<String, String> environment,
+            List<ChangeRepository> repositories,
+            List<InfrastructureStack> stacks,
+            boolean kms) {
         String id = environment.getOrDefault(ID, "").strip();
         String secret = environment.getOrDefault(SECRET, "").strip();
         List<String> urls = repositories.stream()
-                .filter(repository -> repository.getSpec().stateCopies != null)
+                .filter(repository -> repository.getSpec().stateCopies != null
+                        || stacks.stream()
+                                .map(InfrastructureStack::getSpec)
+                                .anyMatch(stack -> stack.repository.equals(
+                                                repository.getMetadata().getName())
+                                        && hasBucket(stack)))
                 .map(repository -> repository.getSpec().url)
                 .toList();
         if (urls.isEmpty() || (id.isEmpty() && secret.isEmpty())) {
@@ -45,11 +56,15 @@ final class BucketKey {
         }
         if (kms || urls.size() > 1) {
             throw UserError.badInput(
-                    ID + " is for one repository with state copies, and keys without a KMS. Unset it and " + SECRET
+                    ID + " is for one repository with a bucket, and keys without a KMS. Unset it and " + SECRET
                             + ", and add the keys to the Secret " + NAME
                             + " yourself (docs/operate/disaster-recovery.md).");
         }
         return Optional.of(new BucketKey(urls.getFirst(), id, secret));
+    }
+
+    private static boolean hasBucket(StackSpec stack) {
+        return stack.backend != null || (stack.observes() && stack.observe.backend.equals("s3"));
     }
 
     /** Adds the key to the repository's entry, unless that has one. */

@@ -184,8 +184,11 @@ public final class InstallCommand extends CliCommand {
         RoleSecretFile keys = new RoleSecretFile(client, local.secrets());
         keys.require(values, settings.all(ChangeRepository.class));
         List<StackSecretFiles> stackSecrets = StackSecretFiles.read(local, settings);
-        Optional<BucketKey> bucketKey =
-                BucketKey.of(System.getenv(), settings.all(ChangeRepository.class), values.usesKms());
+        Optional<BucketKey> bucketKey = BucketKey.of(
+                System.getenv(),
+                settings.all(ChangeRepository.class),
+                settings.all(InfrastructureStack.class),
+                values.usesKms());
         Optional<String> acknowledgement = check.policyChange(helm)
                 .map(why -> why
                         + ". Applies then stop until that is acknowledged (docs/operate/two-person-operations.md).");

@@ -27,7 +27,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
-/** Builds the S3 client of a bucket. It uses the process's proxy, and its trust store unless the settings name a CA. */
+/** Builds the S3 client of a bucket. It uses the process's proxy, and its trust store unless the settings or the login name a CA. */
 public final class BucketClient {
     private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final Duration SILENCE = Duration.ofSeconds(30);
@@ -39,7 +39,10 @@ public final class BucketClient {
     public static S3Client of(StateCopiesSpec spec, BucketLogin login) {
         return s3(
                         spec.region,
-                        http(Optional.ofNullable(spec.caBundle), "spec.stateCopies.caBundle of the ChangeRepository"),
+                        http(
+                                Optional.ofNullable(spec.caBundle),
+                                "spec.stateCopies.caBundle of the ChangeRepository",
+                                login),
                         login,
                         Optional.ofNullable(spec.endpoint).map(URI::create))
                 .forcePathStyle(spec.endpoint != null)
@@ -47,7 +50,7 @@ public final class BucketClient {
     }
 
     public static S3Client of(S3Backend backend, BucketLogin login) {
-        return s3(backend.region(), http(backend.caBundle(), BACKEND_CA), login, backend.endpoint())
+        return s3(backend.region(), http(backend.caBundle(), BACKEND_CA, login), login, backend.endpoint())
                 .forcePathStyle(backend.pathStyle())
                 .build();
     }
@@ -57,7 +60,7 @@ public final class BucketClient {
         return configured(
                         DynamoDbClient.builder(),
                         backend.region(),
-                        http(backend.caBundle(), BACKEND_CA),
+                        http(backend.caBundle(), BACKEND_CA, login),
                         login,
                         backend.tableEndpoint())
                 .build();
@@ -84,10 +87,12 @@ public final class BucketClient {
                                 .build()));
     }
 
-    private static UrlConnectionHttpClient.Builder http(Optional<String> caBundle, String field) {
+    private static UrlConnectionHttpClient.Builder http(Optional<String> caBundle, String field, BucketLogin login) {
         UrlConnectionHttpClient.Builder http =
                 UrlConnectionHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(SILENCE);
-        caBundle.map(pem -> trust(pem, field)).ifPresent(trust -> http.tlsTrustManagersProvider(() -> trust));
+        caBundle.map(pem -> trust(pem, field))
+                .or(() -> login.authorities().map(pem -> trust(pem, BucketLogin.CA_BUNDLE)))
+                .ifPresent(trust -> http.tlsTrustManagersProvider(() -> trust));
         return http;
     }
 

@@ -2,8 +2,12 @@ package dev.holdpoint.aws.copies;
 
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Stalled;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -14,10 +18,19 @@ import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsPr
 
 /** The identity for a bucket. It is never the node's: every pod on the node may have that one too. */
 public final class BucketLogin {
+    static final String CA_BUNDLE = "AWS_CA_BUNDLE";
+
     private final AwsCredentialsProvider provider;
 
+    private final Optional<Path> authorities;
+
     private BucketLogin(AwsCredentialsProvider provider) {
+        this(provider, Optional.empty());
+    }
+
+    private BucketLogin(AwsCredentialsProvider provider, Optional<Path> authorities) {
         this.provider = provider;
+        this.authorities = authorities;
     }
 
     public static BucketLogin keys(String accessKeyId, String secretAccessKey) {
@@ -31,6 +44,14 @@ public final class BucketLogin {
      * @param otherwise the error if it names none
      */
     public static BucketLogin fromEnvironment(Map<String, String> environment, String otherwise) {
+        return new BucketLogin(
+                identity(environment, otherwise).provider,
+                Optional.ofNullable(environment.get(CA_BUNDLE))
+                        .filter(file -> !file.isBlank())
+                        .map(Path::of));
+    }
+
+    private static BucketLogin identity(Map<String, String> environment, String otherwise) {
         String id = environment.getOrDefault("AWS_ACCESS_KEY_ID", "");
         String secret = environment.getOrDefault("AWS_SECRET_ACCESS_KEY", "");
         String session = environment.getOrDefault("AWS_SESSION_TOKEN", "");
@@ -74,5 +95,16 @@ public final class BucketLogin {
 
     AwsCredentialsProvider provider() {
         return provider;
+    }
+
+    /** The certificates in the file that {@code AWS_CA_BUNDLE} names. The engines and the AWS CLI read that variable too. */
+    Optional<String> authorities() {
+        return authorities.map(file -> {
+            try {
+                return Files.readString(file, StandardCharsets.ISO_8859_1);
+            } catch (IOException e) {
+                throw new Stalled(CA_BUNDLE + " names " + file + ", which cannot be read; correct or unset it", e);
+            }
+        });
     }
 }

@@ -157,7 +157,7 @@ final class CloudSignIn {
                         "WebIdentityToken",
                         token));
         if (answer.statusCode() != HttpURLConnection.HTTP_OK
-                || element(answer, "Arn").isEmpty()) {
+                || element(answer, "SecretAccessKey").isEmpty()) {
             throw new Denied(answer, element(answer, "Code") + " " + element(answer, "Message"));
         }
         sessions.add(new StateObjectProbe.Session(
@@ -165,7 +165,8 @@ final class CloudSignIn {
                 element(answer, "AccessKeyId"),
                 element(answer, "SecretAccessKey"),
                 element(answer, "SessionToken")));
-        return element(answer, "Arn");
+        // MinIO leaves the ARN empty.
+        return element(answer, "Arn").isEmpty() ? role : element(answer, "Arn");
     }
 
     /** The AWS sessions that {@link #run} got. */
