@@ -13,10 +13,12 @@ import dev.holdpoint.cli.clone.CloneOptions;
 import dev.holdpoint.cli.clone.LastApply;
 import dev.holdpoint.cli.ledger.LedgerOptions;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -61,15 +63,18 @@ public final class StackInputsCommand extends CliCommand {
                 .ifPresent(it -> terminal.say("# Warning: a later apply, of " + it.namespace() + "/" + it.name()
                         + " at commit " + it.changeCommit()
                         + ", failed, was partial or may still run. The plan would undo what it did."));
-        terminal.say(last.commit()
-                .filter(any -> !stack.observes())
-                .map(commit -> "git switch --detach " + commit)
-                .orElse("# Holdpoint knows no applied commit. Check out the one that your pipeline applied last."));
-        commands(stack).forEach(terminal::say);
+        Optional<String> commit = last.commit().filter(any -> !stack.observes());
+        if (commit.isEmpty()) {
+            terminal.say("# Holdpoint knows no applied commit. Check out the one that your pipeline applied last.");
+        } else if (!clone.obtain(commit.orElseThrow(), ledger.isOffline())) {
+            terminal.say(
+                    "# Warning: this clone lacks the applied commit. Fetch it from a colleague's clone; any other commit may undo that apply.");
+        }
+        commands(stack, commit).forEach(terminal::say);
         return Exit.DONE;
     }
 
-    private static List<String> commands(StackSpec stack) {
+    private static List<String> commands(StackSpec stack, Optional<String> commit) {
         String engine = stack.engine.name == EngineName.Terraform ? "terraform" : "tofu";
         String program = stack.terragrunt == null ? engine : "terragrunt";
         StackSecrets secrets = Objects.requireNonNullElseGet(stack.secrets, StackSecrets::new);
@@ -77,21 +82,29 @@ public final class StackInputsCommand extends CliCommand {
                         each(stack.varFiles).map(file -> " " + ShellWord.of("-var-file=" + file)),
                         each(stack.variables).map(it -> " -var " + ShellWord.of(it.name + "=" + it.value)))
                 .collect(Collectors.joining());
-        return Stream.of(
+        Stream<String> notes = Stream.of(
+                        each(secrets.variables).map(it -> secret("TF_VAR_", it)),
+                        each(secrets.applyEnv).map(it -> secret("", it)),
+                        Stream.of(
+                                "# Use " + engine + " " + EngineUpgrade.version(stack)
+                                        + ", unless the commit pins a later one. A newer version can write a state that Holdpoint's cannot read."))
+                .flatMap(lines -> lines);
+        // Joined, so that a pasted block stops at a failure instead of going on in another commit or folder.
+        Stream<String> preparation = Stream.of(
+                        commit.stream().map(it -> "git switch --detach " + it),
                         Stream.ofNullable(stack.path)
                                 .filter(path -> !path.isEmpty())
                                 .map(path -> "cd " + ShellWord.of(path)),
                         Stream.ofNullable(stack.workspace).map(it -> "export TF_WORKSPACE=" + ShellWord.of(it)),
                         Stream.ofNullable(stack.terragrunt)
                                 .flatMap(unit -> each(unit.env))
-                                .map(it -> "export " + ShellWord.of(it.name + "=" + it.value)),
-                        each(secrets.variables).map(it -> secret("TF_VAR_", it)),
-                        each(secrets.applyEnv).map(it -> secret("", it)),
-                        Stream.of(
-                                "# Use " + engine + " " + stack.engine.version
-                                        + ". A newer version can write a state that Holdpoint's cannot read.",
-                                program + " init",
-                                program + " plan" + arguments + " -out=emergency.tfplan"))
+                                .map(it -> "export " + ShellWord.of(it.name + "=" + it.value)))
+                .flatMap(lines -> lines)
+                .map(line -> line + " &&");
+        return Stream.of(
+                        notes,
+                        preparation,
+                        Stream.of(program + " init", program + " plan" + arguments + " -out=emergency.tfplan"))
                 .flatMap(lines -> lines)
                 .toList();
     }

@@ -9,6 +9,7 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.review.text.Sentences;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Option;
 
 /** Selects the user's clone, and reads the whole ledger from it. */
@@ -36,6 +37,16 @@ public final class CloneOptions {
             throw UserError.unavailable("cannot fetch the ledger from " + Sentences.visible(remote) + " ("
                     + Sentences.visible(fetched.said().lines().findFirst().orElse("")) + "). " + otherwise);
         }
+    }
+
+    /** Whether the clone has a commit, after fetching all branches if it lacked it. A squash leaves an applied commit out of the base branch. */
+    public boolean obtain(String commit, boolean offline) {
+        GitWork git = local().git();
+        BooleanSupplier isHere = () -> git.succeeds("cat-file", "-e", commit + "^{commit}");
+        if (!offline && !isHere.getAsBoolean()) {
+            git.fetch(remote, "+refs/heads/*:refs/remotes/" + remote + "/*");
+        }
+        return isHere.getAsBoolean();
     }
 
     /**

@@ -72,13 +72,15 @@ final class StackInputsCommandTest {
                     ""));
             assertThat(inputs(Shop.STACK).output().lines())
                     .containsSubsequence(
-                            "git switch --detach " + applied.subject().changeCommit(),
-                            "cd shop",
-                            "export TF_WORKSPACE=prod",
+                            "git switch --detach " + applied.subject().changeCommit() + " &&",
+                            "cd shop &&",
+                            "export TF_WORKSPACE=prod &&",
                             "tofu init",
                             "tofu plan '-var-file=../common values.tfvars' -var 'zones=[\"a\", \"$b\"]' -out=emergency.tfplan")
                     .anyMatch(line -> line.startsWith("# Export TF_VAR_password."))
-                    .noneMatch(line -> line.contains("Warning"));
+                    .anyMatch(line -> line.matches("# Use tofu [0-9.]+, .*"))
+                    .anyMatch(line -> line.contains("this clone lacks the applied commit"))
+                    .noneMatch(line -> line.contains("a later apply"));
 
             start(2);
             assertThat(inputs(Shop.STACK).output()).contains("Warning: a later apply, of agents/change-2");

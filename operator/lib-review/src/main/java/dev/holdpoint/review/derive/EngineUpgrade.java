@@ -77,7 +77,7 @@ public final class EngineUpgrade {
     }
 
     /** Outside Holdpoint's image, the bundled version is taken to be the oldest possible one. */
-    static String version(StackSpec stack) {
+    public static String version(StackSpec stack) {
         return Optional.ofNullable(stack.engine.version)
                 .or(() -> BundledEngine.ofThisImage().map(BundledEngine::version))
                 .orElse(EngineReleases.BUNDLED);
