@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.admin;
 
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
@@ -58,6 +59,11 @@ public final class SettingsMoveCommand extends CliCommand {
         }
         PullRequestRoute route = new PullRequestRoute(ledger, terminal, options.timeout());
         terminal.say("Done: " + route.catchUp(folder.settings()) + ".");
+        if (ledger.inForce().all(InfrastructureStack.class).stream()
+                .allMatch(it -> it.getSpec().observes())) {
+            terminal.say(
+                    "While all stacks observe, Holdpoint merges nothing. Merge the pull requests of settings yourself.");
+        }
         return Exit.DONE;
     }
 

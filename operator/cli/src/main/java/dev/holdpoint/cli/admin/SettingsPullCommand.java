@@ -70,7 +70,8 @@ public final class SettingsPullCommand extends CliCommand {
         List<HasMetadata> newer = tree.catchUp(edited.get(false));
         SettingsBuffer.save(tree.touched());
         newer.forEach(it -> terminal.say("Wrote " + SettingsSet.key(it) + " version " + SettingsSet.version(it)));
-        terminal.say(tree.touched().size() + " files of " + folder + " changed.");
+        terminal.say(tree.touched().size() + (tree.touched().size() == 1 ? " file of " : " files of ") + folder
+                + " changed.");
         return Exit.DONE;
     }
 }

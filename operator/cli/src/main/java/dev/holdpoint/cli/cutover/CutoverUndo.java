@@ -1,8 +1,11 @@
 package dev.holdpoint.cli.cutover;
 
+import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
+import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.core.backend.BackendStatus.Reason;
@@ -58,18 +61,35 @@ record CutoverUndo(List<ClusterStack> stacks, Workplace user, UserTerminal termi
                         user))
                 .toList();
         files.forEach(StackFile::requireNoOtherEdits);
-        if (!user.confirms("Holdpoint will stop applying " + String.join(", ", names)
-                + ", and no guard or approval will block an apply. Sign this?")) {
+        List<DocumentEditor> editors = files.stream().map(StackFile::editor).toList();
+        if (route instanceof PullRequestRoute) {
+            sayHowToSkipTheWait(enforcing);
+        }
+        boolean signed = files.stream()
+                .allMatch(it -> it.isWritten() && it.editor().missing().isEmpty());
+        if (!signed
+                && !user.confirms("Holdpoint will stop applying " + String.join(", ", names)
+                        + ", and no guard or approval will block an apply. Sign this?")) {
             terminal.say("Nothing was signed.");
             return next.say(Exit.HUMANS, "to sign it, run", user.again() + " --yes");
         }
-        List<DocumentEditor> editors = files.stream().map(StackFile::editor).toList();
         StackFile.sign(files, () -> user.key(editors.getFirst()));
         if (!route.deliver(title, editors)) {
             return next.say(Exit.HUMANS, "when it is signed and may come into force, run", user.again());
         }
         enforcing.forEach(ClusterStack::awaitInForce);
         return Exit.DONE;
+    }
+
+    private void sayHowToSkipTheWait(List<ClusterStack> enforcing) {
+        if (enforcing.stream()
+                .map(it -> it.stack().getSpec().stage)
+                .anyMatch(stage -> stage == null || stage == Stage.Production)) {
+            String folder = user.folder().map(it -> ShellWord.of(it.root())).orElse("~/holdpoint");
+            terminal.say(
+                    "By pull request, production is handed back 24 hours after the merge. With the installer's credential, run this instead:");
+            terminal.say("  holdpoint settings pull " + folder + " && " + user.again() + " --dir " + folder);
+        }
     }
 
     private int awaitRelease(Map<String, S3Backend> backends) {

@@ -52,7 +52,7 @@ record ModeSwitch(List<MovingStack> stacks, Workplace user, Waivers waivers, Use
         }
         stacks.forEach(it -> terminal.say("The backend " + it.address() + " has "
                 + Optional.ofNullable(states.get(it.name()))
-                        .map(StateFile::summary)
+                        .map(state -> state.resources() + ", at " + StateMark.of(state))
                         .orElse("no resources, so nothing will be imported")
                 + "."));
         if (!user.confirms("From now on only Holdpoint may apply " + MovingStack.names(stacks)

@@ -52,9 +52,10 @@ record StackFile(
     /** A signature covers the whole stack, so the file may have no other edits than those of a cutover. */
     void requireNoOtherEdits() {
         if (isEdited() && !isWritten()) {
-            throw UserError.badInput(editor.file() + " differs from version " + applied.getSpec().version
-                    + " of the stack in the cluster."
-                    + " Update the folder from Git, or apply or revert its edits first.");
+            throw UserError.badInput(
+                    editor.file() + " differs from version " + applied.getSpec().version
+                            + " of the stack in the cluster."
+                            + " Update the folder from Git or with `holdpoint settings pull`, or apply or revert its edits first.");
         }
     }
 

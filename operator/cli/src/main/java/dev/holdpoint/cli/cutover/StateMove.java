@@ -103,6 +103,7 @@ record StateMove(List<MovingStack> stacks, Workplace user, UserTerminal terminal
         }
         // Until now, the plan of an import may have had to read an upstream from its backend.
         commands.addAll(WriteBackStart.among(stacks, user, terminal).denyToRuns());
+        WriteBackStart.among(waiting, user, terminal).askForDenial();
         commands.add(user.again());
         return next.say(
                 Exit.HUMANS,

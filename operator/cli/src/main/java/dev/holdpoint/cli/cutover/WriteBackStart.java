@@ -42,6 +42,15 @@ record WriteBackStart(List<MovingStack> stacks, Workplace user, UserTerminal ter
         return modules().deny(backends(stacks));
     }
 
+    /** For a team with roles of its own, which {@link #denyToRuns} cannot edit. */
+    void askForDenial() {
+        if (!stacks.isEmpty() && modules().all().isEmpty()) {
+            terminal.say(
+                    "After the approval, deny s3:GetObject and s3:GetObjectVersion on these objects to the roles of all plans:");
+            backends(stacks).values().forEach(it -> terminal.say("  " + it.address()));
+        }
+    }
+
     /** Returns the exit code, and says what is next unless that is 0. The states must be stored. */
     int finish() {
         NextStep next = new NextStep(terminal);
@@ -81,11 +90,15 @@ record WriteBackStart(List<MovingStack> stacks, Workplace user, UserTerminal ter
     private void awaitClaim(ClusterStack stack, BackendCondition condition) {
         condition.awaitOtherThan(Reason.NOT_IMPORTED, Reason.OBSERVING, Reason.RELEASED);
         if (condition.is(Reason.PLAN_ACCESS)) {
+            terminal.say("Checking that plans of " + stack.name() + " cannot read its state.");
             // A check run tests more, and the rest was reported before the switch.
-            StackFindings.of(stack.client(), stack.name(), terminal::say);
+            StackFindings.of(stack.client(), stack.name(), any -> {});
             InfrastructureStack checked = stack.stack();
             if (StackCheck.backendDenied(checked, checked.getSpec().version).orElse(false)) {
                 condition.awaitOtherThan(Reason.PLAN_ACCESS);
+            } else {
+                StackCheck.backendResult(checked)
+                        .ifPresent(result -> terminal.say("!! " + Sentences.visible(result.message)));
             }
         }
     }

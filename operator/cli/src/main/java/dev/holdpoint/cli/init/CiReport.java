@@ -40,6 +40,6 @@ record CiReport(List<CiFinding> findings, boolean observe) {
                 : Optional.of(
                         observe
                                 ? "Keep the CI files that are listed above from running for Holdpoint's own branches and tags (docs/start/observe.md#your-pipeline)."
-                                : "Edit the CI files that are listed above (\"Cutover\" in docs/install/adopt-a-repository.md).");
+                                : "Edit the CI files that are listed above (docs/install/adopt-a-repository.md#your-existing-ci).");
     }
 }

@@ -109,9 +109,13 @@ public record StateFile(byte[] bytes, RegisteredState state) {
 
     /** What the review will show, for the user to compare. */
     public String summary() {
+        return resources() + ", lineage " + state.lineage() + ", serial " + state.serial() + ", SHA-256 " + digest();
+    }
+
+    /** Such as "37 resources". */
+    public String resources() {
         int count = state.managed().size();
-        return count + (count == 1 ? " resource" : " resources") + ", lineage " + state.lineage() + ", serial "
-                + state.serial() + ", SHA-256 " + digest();
+        return count + (count == 1 ? " resource" : " resources");
     }
 
     private static StateFile checked(Origin origin, byte[] bytes, RegisteredState state) {

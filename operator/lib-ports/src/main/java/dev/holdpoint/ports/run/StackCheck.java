@@ -66,6 +66,15 @@ public final class StackCheck {
                         .anyMatch(it -> BACKEND_TEST.equals(it.test) && it.outcome == CheckOutcome.Passed));
     }
 
+    /** What the last check run saw when it tried to read the backend's state object. */
+    public static Optional<CheckResult> backendResult(InfrastructureStack stack) {
+        return Optional.ofNullable(stack.getStatus())
+                .map(status -> status.check)
+                .flatMap(check -> check.results.stream()
+                        .filter(it -> BACKEND_TEST.equals(it.test))
+                        .findFirst());
+    }
+
     /** The result of reading the backend's state object with the identities of a plan. */
     public static CheckResult ofBackend(CheckResult result) {
         result.test = BACKEND_TEST;
