@@ -10,6 +10,7 @@ import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -38,7 +39,22 @@ public final class MinioServer {
 
     /** Starts it, unless it runs already, and returns when it answers. */
     public void start(Path program, Daemons daemons) {
+        start(program, daemons, Map.of());
+    }
+
+    /** @param settings more of MinIO's environment variables */
+    public void start(Path program, Daemons daemons, Map<String, String> settings) {
         if (daemons.alive(DAEMON).isEmpty()) {
+            Map<String, String> environment = new HashMap<>(settings);
+            environment.putAll(Map.of(
+                    "MINIO_ROOT_USER",
+                    ACCESS_KEY_ID,
+                    "MINIO_ROOT_PASSWORD",
+                    secretAccessKey(),
+                    "MINIO_BROWSER",
+                    "off",
+                    "MINIO_UPDATE",
+                    "off"));
             Authority.KeyAndCertificate tls = authority.server("minio", List.of(address));
             Path certificates = folder.resolve("certs");
             TextFile.write(certificates.resolve("public.crt"), read(tls.certificate()));
@@ -54,15 +70,7 @@ public final class MinioServer {
                             "--certs-dir",
                             certificates.toString(),
                             dataFolder().toString()),
-                    Map.of(
-                            "MINIO_ROOT_USER",
-                            ACCESS_KEY_ID,
-                            "MINIO_ROOT_PASSWORD",
-                            secretAccessKey(),
-                            "MINIO_BROWSER",
-                            "off",
-                            "MINIO_UPDATE",
-                            "off"));
+                    environment);
         }
         try (S3Client s3 = client()) {
             Wait.until(

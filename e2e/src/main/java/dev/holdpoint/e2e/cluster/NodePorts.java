@@ -7,6 +7,7 @@ public final class NodePorts {
     public static final int GITEA_PROXY = 3001;
     public static final int GIT = 8418;
     public static final int REGISTRY = 8419;
+    public static final int MINIO = 9000;
     public static final int KUBELET = 10250;
 
     private NodePorts() {}

@@ -9,6 +9,7 @@ import dev.holdpoint.e2e.aws.MinioServer;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.e2e.cluster.NodePorts;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.docs.DocPage;
@@ -72,7 +73,7 @@ class RecoveryOnClusterTest extends OnEmptyCluster {
     }
 
     private void startMinio(Path data) throws IOException {
-        minio = new MinioServer(data, site.cluster().authority(), site.cluster().nodeAddress(), 9000);
+        minio = new MinioServer(data, site.cluster().authority(), site.cluster().nodeAddress(), NodePorts.MINIO);
         minio.start(tools.binary(GoTool.MINIO), site.guests());
         Files.writeString(
                 ada.home().resolve("bucket.env"), """
