@@ -5,7 +5,6 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
-import dev.holdpoint.cli.route.PullRequestRoute;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.core.backend.BackendStatus.Reason;
@@ -62,7 +61,7 @@ record CutoverUndo(List<ClusterStack> stacks, Workplace user, UserTerminal termi
                 .toList();
         files.forEach(StackFile::requireNoOtherEdits);
         List<DocumentEditor> editors = files.stream().map(StackFile::editor).toList();
-        if (route instanceof PullRequestRoute) {
+        if (route.delaysWeakening()) {
             sayHowToSkipTheWait(enforcing);
         }
         boolean signed = files.stream()

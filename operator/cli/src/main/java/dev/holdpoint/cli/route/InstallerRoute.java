@@ -190,4 +190,9 @@ public final class InstallerRoute implements SettingsRoute {
         }
         return guard.getSpec().lifts.stream().anyMatch(it -> has(guard.getStatus().lifted, it));
     }
+
+    @Override
+    public boolean delaysWeakening() {
+        return false;
+    }
 }

@@ -255,4 +255,9 @@ public final class PullRequestRoute implements SettingsRoute {
                 + (ledger.repository().forge == null ? "branch below " + RefNames.SETTINGS_BRANCHES : "pull request")
                 + " adds the settings in force to " + ledger.folder() + ", where you edit them from now on";
     }
+
+    @Override
+    public boolean delaysWeakening() {
+        return true;
+    }
 }

@@ -56,4 +56,7 @@ public interface SettingsRoute {
      * @param nextStep follows once the edit is in force
      */
     List<String> howToFinish(String command, String nextStep);
+
+    /** Whether an edit that weakens the protection of production comes into force only 24 hours later. */
+    boolean delaysWeakening();
 }
