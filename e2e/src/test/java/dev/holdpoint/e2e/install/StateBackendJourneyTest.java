@@ -126,7 +126,7 @@ class StateBackendJourneyTest extends OnTeamBucket {
         awaitPlan(pull, "No changes");
         ben.type(found(APPROVE, opened));
         cleo.type(found(APPROVE, opened));
-        ada.type(found("(?m)^ *(holdpoint wait .*)$", opened));
+        ada.type("holdpoint wait " + pull);
 
         assertThat(expect(6, found(CUTOVER, opened))).contains("can read");
         assertThat(bucket.keys()).doesNotContain(stack + ".tfstate.tflock");
