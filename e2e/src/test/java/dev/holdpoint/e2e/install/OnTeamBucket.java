@@ -11,6 +11,7 @@ import dev.holdpoint.e2e.cluster.NodePorts;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.docs.DocPage;
+import dev.holdpoint.e2e.journey.TeamBucket;
 import dev.holdpoint.e2e.journey.TeamJourney;
 import dev.holdpoint.e2e.journey.TeamSite;
 import java.io.IOException;
@@ -69,10 +70,7 @@ abstract class OnTeamBucket extends TeamJourney {
 
     /** Writes the root module of a stack, in the folder with its name, and applies it as the team's pipeline would. */
     void createStack(String stack, String configuration) {
-        write(
-                stack + "/backend.tf",
-                "terraform {\n  backend \"s3\" {\n" + bucket.arguments(stack)
-                        + "    use_lockfile                = true\n  }\n}\n");
+        write(stack + "/backend.tf", bucket.backendBlock(stack));
         write(stack + "/main.tf", configuration);
         ada.type("cd " + stack + " && tofu init >/dev/null && tofu apply -auto-approve >/dev/null");
     }

@@ -1,4 +1,4 @@
-package dev.holdpoint.e2e.install;
+package dev.holdpoint.e2e.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,6 @@ import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.NodePorts;
 import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.journey.TeamSite;
 import dev.holdpoint.git.Trust;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,11 +36,11 @@ import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 /**
  * A team's state bucket on MinIO. As AWS would, MinIO exchanges the tokens of the cluster's runs for sessions of a role.
  */
-final class TeamBucket implements AutoCloseable {
-    static final String NAME = "shop-states";
+public final class TeamBucket implements AutoCloseable {
+    public static final String NAME = "shop-states";
 
     /** The plans' role. MinIO derives its name from the SHA-1 of the tokens' audience. */
-    static final String ROLE = "arn:minio:iam:::role/oxnUw3DAuQF1uggjXGxI2AmW8IA";
+    public static final String ROLE = "arn:minio:iam:::role/oxnUw3DAuQF1uggjXGxI2AmW8IA";
 
     private static final String POLICY = "runs";
     private static final String REGION = "us-east-1";
@@ -51,7 +50,7 @@ final class TeamBucket implements AutoCloseable {
     private final HttpServer issuer;
     private final String url;
 
-    TeamBucket(TeamSite site, Path folder) throws IOException {
+    public TeamBucket(TeamSite site, Path folder) throws IOException {
         this.site = site;
         minio = new MinioServer(
                 folder, site.cluster().authority(), site.cluster().nodeAddress(), NodePorts.MINIO);
@@ -70,7 +69,9 @@ final class TeamBucket implements AutoCloseable {
         issuer.start();
         start();
         try (S3Client s3 = minio.client()) {
-            s3.createBucket(it -> it.bucket(NAME));
+            if (s3.listBuckets().buckets().isEmpty()) {
+                s3.createBucket(it -> it.bucket(NAME));
+            }
             s3.putBucketVersioning(it -> it.bucket(NAME)
                     .versioningConfiguration(versions -> versions.status(BucketVersioningStatus.ENABLED)));
         }
@@ -82,7 +83,7 @@ final class TeamBucket implements AutoCloseable {
     }
 
     /** The server ends with the cluster, and keeps its data. */
-    void start() {
+    public void start() {
         Cache cache = Cache.ofThisMachine();
         GoTools tools = new GoTools(TeamSite.ROOT, cache, new Progress(System.err, cache));
         tools.unavailable(GoTool.MINIO).ifPresent(why -> Assumptions.abort(why));
@@ -99,7 +100,7 @@ final class TeamBucket implements AutoCloseable {
     }
 
     /** The environment of a person with the administrator's keys, who also gives them to the attestor. */
-    Map<String, String> environment() {
+    public Map<String, String> environment() {
         return Map.of(
                 "AWS_ACCESS_KEY_ID", MinioServer.ACCESS_KEY_ID,
                 "AWS_SECRET_ACCESS_KEY", minio.secretAccessKey(),
@@ -108,12 +109,12 @@ final class TeamBucket implements AutoCloseable {
                 "AWS_CA_BUNDLE", site.cluster().authority().certificateFile().toString());
     }
 
-    String url() {
+    public String url() {
         return url;
     }
 
     /** The arguments of a {@code backend} block or of a {@code terraform_remote_state}, without the lock. */
-    String arguments(String stack) {
+    public String arguments(String stack) {
         return """
                     bucket                      = "%s"
                     key                         = "%s.tfstate"
@@ -125,8 +126,13 @@ final class TeamBucket implements AutoCloseable {
                 """.formatted(NAME, stack, REGION, url);
     }
 
+    public String backendBlock(String stack) {
+        return "terraform {\n  backend \"s3\" {\n" + arguments(stack)
+                + "    use_lockfile                = true\n  }\n}\n";
+    }
+
     /** Lets runs read every state but the denied ones. */
-    void denyToRuns(List<String> denied) throws IOException {
+    public void denyToRuns(List<String> denied) throws IOException {
         ObjectNode policy = JsonNodeFactory.instance.objectNode().put("Version", "2012-10-17");
         ArrayNode statements = policy.putArray("Statement");
         ObjectNode allow = statements.addObject().put("Effect", "Allow");
@@ -172,7 +178,7 @@ final class TeamBucket implements AutoCloseable {
     }
 
     /** The keys of the current objects. */
-    List<String> keys() {
+    public List<String> keys() {
         try (S3Client s3 = minio.client()) {
             return s3.listObjectsV2(it -> it.bucket(NAME)).contents().stream()
                     .map(it -> it.key())
