@@ -70,13 +70,17 @@ final class CutoverBenchTest extends OnTeamBucket {
         });
     }
 
-    /** Returns the command that continues once the imports are stored. */
+    /** Returns the command that continues once the imports are approved. */
     private String cutOver(String arguments) {
         String signed = counted(ada, 3, "holdpoint cutover " + arguments + FLAGS);
         sign(signed);
         String opened = counted(ada, 3, "echo y | " + found(CUTOVER, signed));
         counted(ben, 0, "echo y | " + found(APPROVE, opened));
         counted(cleo, 0, "echo y | " + found(APPROVE, opened));
+        await(
+                "the imports are approved",
+                () -> !admin.run("get", "ichg", "-A", "-o", "jsonpath={.items[*].status.phase}")
+                        .contains("AwaitingApproval"));
         return found(CUTOVER, opened);
     }
 
