@@ -101,7 +101,7 @@ class StateBucketTest extends OnSharedInstallation {
     }
 
     private void handBack() throws IOException {
-        bothSign("y", "holdpoint cutover --undo " + stack);
+        bothSign(stack, "holdpoint cutover --undo --yes " + stack);
 
         assertThat(ada.type("holdpoint cutover --undo " + stack)).contains("has unlocked it");
         assertThat(ada.type(onLaptop("plan -detailed-exitcode -no-color"))).contains("No changes");
