@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,7 @@ public final class NodeRequirements {
             return new Pods.DoNotRun("the kubelet needs to make control groups, /sys/fs/cgroup is not writable");
         }
         List<String> missing = missingPackages();
-        if (!missing.isEmpty() && !hasApt()) {
+        if (!missing.isEmpty() && !DebianPackages.canInstall()) {
             return new Pods.DoNotRun("these programs' packages are missing and there is no apt-get: " + missing);
         }
         return new Pods.Run();
@@ -63,32 +62,16 @@ public final class NodeRequirements {
 
     /** Installs what is missing, aloud. */
     public static void install(Progress progress) {
-        install(missingPackages(), progress);
+        DebianPackages.install(missingPackages(), "a node", progress);
     }
 
     /** Installs the one further program that kube-router needs. */
     static void installIpset(Progress progress) {
-        install(isInstalled("ipset") ? List.of() : List.of("ipset"), progress);
+        DebianPackages.install(isInstalled("ipset") ? List.of() : List.of("ipset"), "a node", progress);
     }
 
     private static boolean isInstalled(String program) {
         return PROGRAM_FOLDERS.stream().anyMatch(folder -> Files.isExecutable(folder.resolve(program)));
-    }
-
-    private static void install(List<String> missing, Progress progress) {
-        if (missing.isEmpty()) {
-            return;
-        }
-        String names = String.join(" ", missing);
-        progress.step("installing Debian packages that a node needs: apt-get install " + names, () -> {
-            Command.of("apt-get", "update", "-q").attempt();
-            List<String> words = new ArrayList<>(List.of("apt-get", "install", "-y", "-q", "--no-install-recommends"));
-            words.addAll(missing);
-            Command.of(words)
-                    .with("DEBIAN_FRONTEND", "noninteractive")
-                    .within(Duration.ofMinutes(10))
-                    .run();
-        });
     }
 
     static Path pluginFolder() {
@@ -110,10 +93,6 @@ public final class NodeRequirements {
             missing.add("containernetworking-plugins");
         }
         return missing;
-    }
-
-    private static boolean hasApt() {
-        return Files.isExecutable(Path.of("/usr/bin/apt-get"));
     }
 
     private static String read(Path file) {

@@ -18,13 +18,12 @@ import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Daemons;
 import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.e2e.cluster.LoopbackPort;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.forge.GiteaServer;
 import dev.holdpoint.git.Trust;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,39 +39,20 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 
 /** The console in headless Chromium. Screenshots of all pages go to {@code e2e/target/console}. */
 class ConsoleBrowserTest {
     private static final Path ROOT =
             Path.of(System.getProperty("holdpoint.root", "..")).toAbsolutePath();
-    private static final Path BROWSER = Path.of("/usr/bin/chromium");
-    private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
 
     private static ConsoleShop shop;
     private static ChromeDriver browser;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        assumeTrue(Files.exists(BROWSER) && Files.exists(DRIVER), "install the packages chromium and chromium-driver");
+        browser = Chromium.start(Map.of());
         shop = new ConsoleShop(folder);
-        ChromeOptions options = new ChromeOptions()
-                .setBinary(BROWSER.toFile())
-                .addArguments(
-                        "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--hide-scrollbars")
-                .addArguments(
-                        "--no-proxy-server",
-                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1");
-        // Gitea's certificate is from the test's own authority.
-        options.setAcceptInsecureCerts(true);
-        browser = new ChromeDriver(
-                new ChromeDriverService.Builder()
-                        .usingDriverExecutable(DRIVER.toFile())
-                        .build(),
-                options);
-        browser.manage().timeouts().implicitlyWait(Duration.ofSeconds(30));
     }
 
     @AfterAll
@@ -178,13 +158,13 @@ class ConsoleBrowserTest {
         tools.unavailable(GoTool.GITEA).ifPresent(why -> assumeTrue(false, why));
         Daemons daemons = new Daemons(folder);
         Authority authority = new Authority(Files.createDirectory(folder.resolve("tls")));
-        GiteaServer gitea = new GiteaServer(folder.resolve("gitea"), authority, "127.0.0.1", freePort());
+        GiteaServer gitea = new GiteaServer(folder.resolve("gitea"), authority, "127.0.0.1", LoopbackPort.free());
         try {
             gitea.start(tools.binary(GoTool.GITEA), daemons);
             Map.of("ada", "platform", "mallory", "sales")
                     .forEach((person, group) -> gitea.admin()
                             .post("/admin/users/" + gitea.user(person).name() + "/orgs", Map.of("username", group)));
-            int port = freePort();
+            int port = LoopbackPort.free();
             String console = "http://localhost:" + port;
             JsonNode client = gitea.admin()
                     .post(
@@ -232,11 +212,5 @@ class ConsoleBrowserTest {
                 "Gitea sends the browser back",
                 Duration.ofSeconds(30),
                 () -> browser.getCurrentUrl().startsWith(console));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 }

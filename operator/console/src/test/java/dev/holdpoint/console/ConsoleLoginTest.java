@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logins with tokens that no real provider would issue. {@code ConsoleBrowserTest} logs in at a real one. */
+/** Logins with tokens that no real provider would issue. {@code ConsoleBrowserTest} and {@code KeycloakLoginTest} use real ones. */
 @Tag("slow")
 class ConsoleLoginTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();

@@ -26,6 +26,7 @@ public final class OidcLogin {
     private static final Pattern OWN_PATH = Pattern.compile("/(?![/\\\\]|log(in|out))[!-~]{0,1000}");
 
     private static final int MAX_NAME = 100;
+    private static final int MAX_GROUPS = 500;
 
     private final OidcSettings settings;
     private final OidcProvider provider;
@@ -73,10 +74,13 @@ public final class OidcLogin {
                         400, "This login has expired, or was started in another tab or at another address."));
         String code = query.getOrDefault("code", "");
         if (code.isBlank()) {
+            String error = query.getOrDefault("error", "no code");
+            // Keycloak advertises each scope of the realm, and refuses those that the client lacks.
+            String remedy = error.equals("invalid_scope")
+                    ? " An administrator must allow this client the scopes openid, profile and email, and groups if the provider has it."
+                    : "";
             throw new LoginFailure(
-                    403,
-                    "The provider did not log you in ("
-                            + Excerpt.marked(query.getOrDefault("error", "no code"), MAX_NAME) + ").");
+                    403, "The provider did not log you in (" + Excerpt.marked(error, MAX_NAME) + ")." + remedy);
         }
         Map<String, Object> claims =
                 provider.claims(code, new Nonce(attempt.get("nonce")), new CodeVerifier(attempt.get("verifier")));
@@ -99,7 +103,11 @@ public final class OidcLogin {
         }
         Collection<?> groups = claim instanceof Collection<?> several ? several : List.of(claim);
         if (settings.groups().stream().noneMatch(groups::contains)) {
-            throw new LoginFailure(403, user + " is in none of the groups that may use this console.");
+            // Providers spell groups differently: as names, as paths or as IDs.
+            throw new LoginFailure(
+                    403,
+                    user + " is in none of the groups that may use this console. The provider named "
+                            + Excerpt.marked(groups.toString(), MAX_GROUPS) + ".");
         }
     }
 
