@@ -3,6 +3,8 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.e2e.cluster.BareCluster;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,6 +144,28 @@ class InstallCommandTest {
         assertThat(synced).contains("Deployment", "ChangeRepository").doesNotContainAnyElementsOf(once);
         assertThat(Stream.concat(synced.stream(), once.stream())).containsExactlyInAnyOrderElementsOf(all);
         assertEnds(install("--without-settings"), 2, "pass --dry-run");
+    }
+
+    @Test
+    void a_dry_run_has_the_namespace_of_each_object() throws IOException {
+        Files.writeString(
+                pc.folder.root().resolve("values.yaml"),
+                "metrics: {dashboard: {enabled: true}}\n",
+                StandardOpenOption.APPEND);
+        assertEnds(install("--dry-run", "--without-settings"), 0, "");
+
+        List<JsonNode> objects = new YAMLMapper()
+                .readerFor(JsonNode.class)
+                .<JsonNode>readValues(temp.resolve("out").toFile())
+                .readAll();
+        assertThat(objects)
+                .filteredOn(object -> object.path("kind").asText().equals("Namespace"))
+                .extracting(object -> object.at("/metadata/name").asText())
+                .contains("holdpoint-release")
+                .containsAll(objects.stream()
+                        .map(object -> object.at("/metadata/namespace").asText())
+                        .filter(name -> !name.isEmpty())
+                        .toList());
     }
 
     private List<String> printedKinds() throws IOException {

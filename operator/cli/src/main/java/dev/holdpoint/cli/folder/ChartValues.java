@@ -74,4 +74,8 @@ public record ChartValues(Path file, JsonNode tree) {
                 ? List.of(value.asText())
                 : value.valueStream().map(JsonNode::asText).toList();
     }
+
+    public boolean hasDashboard() {
+        return tree.at("/metrics/dashboard/enabled").asBoolean();
+    }
 }

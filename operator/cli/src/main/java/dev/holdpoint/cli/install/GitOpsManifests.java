@@ -3,6 +3,7 @@ package dev.holdpoint.cli.install;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.cli.ShellWord;
+import dev.holdpoint.cli.folder.ChartValues;
 import dev.holdpoint.cli.folder.FolderSettings;
 import dev.holdpoint.cli.folder.InstallFolder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
  * The output of {@code install --dry-run}. The attestor writes the settings that pull requests change, so a GitOps controller
  * must not have them too: the CRDs would refuse its older versions.
  */
-record GitOpsManifests(String chart, List<HasMetadata> agents, FolderSettings settings, InstallFolder folder) {
+record GitOpsManifests(
+        String chart, ChartValues values, List<HasMetadata> agents, FolderSettings settings, InstallFolder folder) {
 
     String all() {
         return withChart(settings.all(HasMetadata.class));
@@ -51,7 +53,9 @@ record GitOpsManifests(String chart, List<HasMetadata> agents, FolderSettings se
     }
 
     private String withChart(List<? extends HasMetadata> documents) {
-        return chart.stripTrailing() + "\n" + yaml(Stream.concat(agents.stream(), documents.stream()));
+        // The chart puts the dashboard into the namespace of the Helm release, which only `install` creates.
+        String namespace = values.hasDashboard() ? yaml(Stream.of(Helm.releaseNamespace())) : "";
+        return namespace + chart.stripTrailing() + "\n" + yaml(Stream.concat(agents.stream(), documents.stream()));
     }
 
     private static String yaml(Stream<HasMetadata> objects) {

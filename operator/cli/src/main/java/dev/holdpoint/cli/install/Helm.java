@@ -5,6 +5,8 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.folder.ChartValues;
 import dev.holdpoint.cli.folder.Home;
 import dev.holdpoint.cli.host.ProgramCall;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +25,16 @@ final class Helm {
         this.program = home.helm().map(Path::toString).orElse("helm");
         this.chart = home.chart();
         this.values = values;
+    }
+
+    /** The namespace of Helm's records. It must exist before the chart is installed. */
+    static Namespace releaseNamespace() {
+        return new NamespaceBuilder()
+                .withNewMetadata()
+                .withName(NAMESPACE)
+                .addToLabels("app.kubernetes.io/part-of", "holdpoint")
+                .endMetadata()
+                .build();
     }
 
     /** The chart's manifests. This also validates the values against the chart's schema, and needs no cluster. */

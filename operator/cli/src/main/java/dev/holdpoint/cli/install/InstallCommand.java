@@ -22,7 +22,6 @@ import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
@@ -139,7 +138,7 @@ public final class InstallCommand extends CliCommand {
             terminal.note(
                     "The roster is not the pinned first one, so signatures cannot be checked without the cluster.");
         }
-        GitOpsManifests manifests = new GitOpsManifests(chart, agents, settings, new InstallFolder(root));
+        GitOpsManifests manifests = new GitOpsManifests(chart, values, agents, settings, new InstallFolder(root));
         String text = onlySettings
                 ? manifests.onlySettings()
                 : withoutSettings ? manifests.withoutSettings() : manifests.all();
@@ -304,12 +303,7 @@ public final class InstallCommand extends CliCommand {
     }
 
     private static void createReleaseNamespace(KubernetesClient client) {
-        var namespace = client.resource(new NamespaceBuilder()
-                .withNewMetadata()
-                .withName(Helm.NAMESPACE)
-                .addToLabels("app.kubernetes.io/part-of", "holdpoint")
-                .endMetadata()
-                .build());
+        var namespace = client.resource(Helm.releaseNamespace());
         KubeFailure.of(
                 "create the namespace " + Helm.NAMESPACE, () -> namespace.get() == null ? namespace.create() : null);
     }
