@@ -85,6 +85,9 @@ class OnCallTest extends OnSharedInstallation {
         assertThat(found("(?s)These resources may exist without being in the state:\\s+```[a-z]*(.*?)```", comment))
                 .contains("terraform_data.first", "time_sleep.second")
                 .doesNotContain("terraform_data.third");
+        assertThat(comment)
+                .contains("The state lacks", "**not in the state**", "delete those resources by hand")
+                .doesNotContain("--reapply");
         await("the lock is free", () -> state("lock").isEmpty());
         verifyLedger();
     }

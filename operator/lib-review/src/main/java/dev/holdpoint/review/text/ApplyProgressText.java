@@ -20,6 +20,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The part of a pull request's comment that shows {@code status.progress}, and how to continue after a failed apply. */
@@ -48,7 +49,8 @@ final class ApplyProgressText {
                 : progress(
                         status.progress,
                         status.phase,
-                        status.obstacle == ObstacleName.PodLost || status.obstacle == ObstacleName.NodeLost);
+                        status.obstacle == ObstacleName.PodLost || status.obstacle == ObstacleName.NodeLost,
+                        unstored(status));
         if (status.phase == Phase.Applying && status.obstacle == null && status.progress != null) {
             return progress + "\nTo interrupt the apply, an approver comments `/holdpoint stop`.\n";
         }
@@ -66,7 +68,12 @@ final class ApplyProgressText {
         return progress + (applyFailed ? "\n" + nextStep(change, retryNoted) + "\n" : "");
     }
 
-    private static String progress(ProgressStatus progress, Phase phase, boolean lost) {
+    /** The addresses that may exist without being in the state. */
+    private static List<String> unstored(ChangeStatus status) {
+        return status.outcome == null || status.outcome.orphans == null ? List.of() : status.outcome.orphans;
+    }
+
+    private static String progress(ProgressStatus progress, Phase phase, boolean lost, List<String> unstored) {
         if (phase == Phase.Applied && !progress.ended) {
             return "";
         }
@@ -81,13 +88,20 @@ final class ApplyProgressText {
         if (outdated) {
             out.append(" This was the last report; the apply may have gone further.");
         }
+        long lacking = progress.resources.stream()
+                .filter(resource -> isDoneAndUnstored(resource, unstored))
+                .count();
+        if (lacking > 0) {
+            out.append(" **The state lacks ").append(lacking).append(" of the applied ones.**");
+        }
         out.append('\n');
         for (ResourceState state : states) {
             out.append(group(
                     progress,
                     state,
                     outdated && state == ResourceState.InProgress ? "Started, result unknown" : title(state),
-                    MAX_LISTS / states.size()));
+                    MAX_LISTS / states.size(),
+                    unstored));
         }
         return out.toString();
     }
@@ -100,12 +114,13 @@ final class ApplyProgressText {
         }
     }
 
-    private static String group(ProgressStatus progress, ResourceState state, String heading, int room) {
+    private static String group(
+            ProgressStatus progress, ResourceState state, String heading, int room, List<String> unstored) {
         StringBuilder list = new StringBuilder();
         int count = count(progress, state);
         int shown = 0;
         for (ResourceProgress resource : progress.resources) {
-            String item = resource.state == state ? item(resource) : "";
+            String item = resource.state == state ? item(resource, unstored) : "";
             if (!item.isEmpty() && list.length() + item.length() <= room) {
                 list.append(item);
                 shown++;
@@ -121,7 +136,11 @@ final class ApplyProgressText {
                 : "\n**" + title + "**\n\n" + list;
     }
 
-    private static String item(ResourceProgress resource) {
+    private static boolean isDoneAndUnstored(ResourceProgress resource, List<String> unstored) {
+        return resource.state == ResourceState.Done && unstored.contains(resource.address);
+    }
+
+    private static String item(ResourceProgress resource, List<String> unstored) {
         String action = resource.action == EffectName.Delete
                 ? "destroy"
                 : resource.action.name().toLowerCase(Locale.ROOT);
@@ -131,7 +150,8 @@ final class ApplyProgressText {
                         ? "; **the old object is destroyed**"
                         : "; the new object is created";
         return "- " + MarkdownText.code(resource.address) + ": " + action
-                + (resource.elapsedSeconds == null ? "" : ", " + elapsed(resource.elapsedSeconds)) + half + "\n"
+                + (resource.elapsedSeconds == null ? "" : ", " + elapsed(resource.elapsedSeconds)) + half
+                + (isDoneAndUnstored(resource, unstored) ? "; **not in the state**" : "") + "\n"
                 + (resource.error == null ? "" : MarkdownText.fenced(resource.error));
     }
 
@@ -194,10 +214,15 @@ final class ApplyProgressText {
             return "";
         }
         Counts counts = status.plan.counts;
+        boolean stateUnchanged = Objects.equals(status.outcome.serialBefore, status.outcome.serialAfter);
+        if (!unstored(status).isEmpty() && stateUnchanged && counts.update + counts.replace + counts.delete == 0) {
+            return "\n\nTo undo the applied part instead, delete those resources by hand and close this pull request.";
+        }
         return "\n\nTo undo the applied part instead, close this pull request and run `holdpoint propose --reapply --stack "
                 + change.getSpec().stacks.getFirst() + expect("create", counts.delete + counts.replace)
                 + expect("update", counts.update) + expect("replace", counts.replace)
-                + expect("delete", counts.create + counts.replace) + "`.";
+                + expect("delete", counts.create + counts.replace) + "`."
+                + (unstored(status).isEmpty() ? "" : " That deletes no resource that the state lacks.");
     }
 
     private static String expect(String effect, int count) {

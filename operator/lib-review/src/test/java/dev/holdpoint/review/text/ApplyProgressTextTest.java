@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.Counts;
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.OrderStatus;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.api.ProgressStatus;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.ResourceProgress;
 import dev.holdpoint.api.ResourceState;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +111,43 @@ class ApplyProgressTextTest {
         progress.inProgress = 1;
 
         assertThat(ApplyProgressText.of(change)).contains("may have gone further", "First import or delete");
+    }
+
+    @Test
+    void a_killed_engine_marks_what_the_state_lacks_and_offers_no_undo_that_cannot_work() {
+        change.getSpec().stacks = List.of("shop");
+        change.getSpec().source.pullRequest = new PullRequestSource();
+        change.getSpec().source.pullRequest.number = 1L;
+        change.getSpec().source.pullRequest.sequence = 1;
+        status.phase = Phase.Failed;
+        status.plan = new PlanStatus();
+        status.plan.counts = new Counts();
+        status.plan.counts.create = 2;
+        status.outcome = new OutcomeStatus();
+        status.outcome.result = OutcomeResult.PartlyDone;
+        status.outcome.serialBefore = 3L;
+        status.outcome.serialAfter = 3L;
+        status.outcome.orphans = List.of("aws_subnet.b");
+        add("aws_subnet.b", EffectName.Create, ResourceState.Done);
+        progress.done = 1;
+        progress.ended = true;
+
+        assertThat(ApplyProgressText.of(change))
+                .contains(
+                        "The state lacks 1 of",
+                        "`aws_subnet.b`: create; **not in the state**",
+                        "delete those resources by hand")
+                .doesNotContain("--reapply");
+
+        status.outcome.serialAfter = 4L;
+        add("aws_subnet.a", EffectName.Create, ResourceState.Done);
+        progress.done = 2;
+
+        assertThat(ApplyProgressText.of(change))
+                .contains(
+                        "`aws_subnet.a`: create\n",
+                        "--reapply --stack shop",
+                        "That deletes no resource that the state lacks.");
     }
 
     @Test
