@@ -43,8 +43,12 @@ public record Command(List<String> words, Path folder, Map<String, String> envir
     }
 
     public Command with(String name, String value) {
+        return with(Map.of(name, value));
+    }
+
+    public Command with(Map<String, String> variables) {
         Map<String, String> more = new HashMap<>(environment);
-        more.put(name, value);
+        more.putAll(variables);
         return new Command(words, folder, more, limit);
     }
 

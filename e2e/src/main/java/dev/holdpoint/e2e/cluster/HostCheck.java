@@ -54,6 +54,10 @@ public final class HostCheck {
         Map<Integer, String> needed = new TreeMap<>(Map.of(
                 NodePorts.GITEA,
                 "Gitea",
+                NodePorts.POSTGRES,
+                "PostgreSQL",
+                NodePorts.MINIO,
+                "MinIO",
                 NodePorts.GIT,
                 "the Git server",
                 NodePorts.REGISTRY,

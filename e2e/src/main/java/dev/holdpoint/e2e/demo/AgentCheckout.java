@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 final class AgentCheckout {
     private static final Pattern CHANGE = Pattern.compile("(?m)^Change: holdpoint-agents/([a-z0-9-]+)");
 
+    static final String ALL_LINES = "";
+
     private final DemoSite site;
     private final DemoAgent agent;
     private final Show show;
@@ -33,29 +35,39 @@ final class AgentCheckout {
     /** The change that {@code holdpoint propose} opened, and the command's exit code and output. */
     record Proposed(String change, int exit, String output) {}
 
+    String read(String path) {
+        return TextFile.readIfThere(folder.resolve(path)).orElseThrow();
+    }
+
     /** Edits a file and shows the difference. */
     void edit(String path, UnaryOperator<String> edit) {
-        Path file = folder.resolve(path);
-        TextFile.write(file, edit.apply(TextFile.readIfThere(file).orElseThrow()));
+        TextFile.write(folder.resolve(path), edit.apply(read(path)));
         show.typed(
                 "agent",
                 "git diff",
-                command(folder, Stream.of("git", "diff", "--no-color")).run());
+                command(folder, Stream.of("git", "diff", "--no-color")).run(),
+                "^[-+](?![-+])");
     }
 
-    Proposed propose(String title, String reason, String... options) {
-        Command.Result result =
-                holdpoint(Stream.concat(Stream.of("propose", "--title", title, "--reason", reason), Stream.of(options))
+    /** @param lines see {@link Show#typed(String, String, String, String)} */
+    Proposed propose(String lines, String title, String reason, String... options) {
+        Command.Result result = holdpoint(
+                lines,
+                Stream.concat(Stream.of("propose", "--title", title, "--reason", reason), Stream.of(options))
                         .toList());
         Matcher found = CHANGE.matcher(result.output());
         if (!found.find()) {
-            throw new IllegalStateException("the agent could not open its change");
+            throw new IllegalStateException("the agent could not open its change: " + result.output());
         }
         return new Proposed(found.group(1), result.exit(), result.output());
     }
 
     /** Runs the CLI with the agent's credential, and shows it. */
     Command.Result holdpoint(List<String> words) {
+        return holdpoint(ALL_LINES, words);
+    }
+
+    private Command.Result holdpoint(String lines, List<String> words) {
         Command.Result result = command(
                         folder, Stream.concat(Stream.of(site.holdpoint().toString()), words.stream()))
                 .with("KUBECONFIG", agent.kubeconfig().toString())
@@ -66,7 +78,8 @@ final class AgentCheckout {
                 words.stream()
                         .map(word -> word.contains(" ") ? "'" + word + "'" : word)
                         .collect(Collectors.joining(" ", "holdpoint ", "")),
-                result.output());
+                result.output(),
+                lines);
         return result;
     }
 

@@ -43,10 +43,16 @@ public final class DemoCommand implements Callable<Integer> {
             names = "--estate",
             defaultValue = "auto",
             description =
-                    "What to show: example (examples/shop, with pull requests on Gitea), plain (signed tags and denied attacks,"
+                    "What to show: example (a real database, with pull requests on Gitea), plain (signed tags and denied attacks,"
                             + " without a forge), aws (the same with the real AWS provider against a fake AWS, where this machine"
                             + " has it unpacked), or auto (the first of example, aws and plain that is possible; the default).")
     private Material estate;
+
+    @Option(
+            names = "--verbose",
+            description =
+                    "Prints every step and its whole output, and adds a change that is applied to staging and then to production.")
+    private boolean verbose;
 
     @Option(names = "--record", description = "Writes what is shown to docs/start/demo.md.")
     private boolean record;
@@ -93,11 +99,11 @@ public final class DemoCommand implements Callable<Integer> {
                         .within(ChangeWatch.PATIENCE)
                         .run(),
                 () -> installation.install(cluster));
-        Show show = new Show(out);
+        Show show = new Show(out, verbose || example.isEmpty());
         Path folder = cache.folder("clusters", name, "demo");
         DemoSite site = DemoSite.of(cluster, installation, tools, root.resolve("holdpoint"), folder, aws);
-        int failures = example.map(
-                        shop -> new ExampleDemo(site, shop, new ExistingState(root, cache, progress), show).play())
+        int failures = example.map(shop ->
+                        new ExampleDemo(site, shop, new ExistingState(root, cache, progress), show).play(progress))
                 .orElseGet(() -> new Demo(site, show).play());
         summary(out, cluster, site.kubectl(), failures);
         example.map(shop -> shop.gitea(cluster))
@@ -193,11 +199,11 @@ public final class DemoCommand implements Callable<Integer> {
                         ? "Every check passed."
                         : failures + " step" + (failures == 1 ? " was" : "s were")
                                 + " not as it should be; see ✗ above.");
-        out.println("The cluster stays up. Look around:");
+        out.println("The cluster stays up:");
         out.println("  export KUBECONFIG=" + cluster.adminKubeconfig());
         out.println("  alias kubectl=" + kubectl);
         out.println("  kubectl get ichg,sstate,iplan -A");
-        out.println("  kubectl describe ichg -n holdpoint-agents clean-up");
+
         out.println("  kubectl logs -n holdpoint-system deploy/attestor");
         out.println("Stop it with `./holdpoint dev down --name=" + name + "`.");
         out.flush();

@@ -10,6 +10,7 @@ import dev.holdpoint.e2e.cluster.Pods;
 import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.image.DebianBase;
 import dev.holdpoint.e2e.image.JavaRuntime;
+import dev.holdpoint.e2e.postgres.PostgresPackage;
 import dev.holdpoint.e2e.registry.CondaProvider;
 import java.nio.file.Path;
 
@@ -48,7 +49,10 @@ public final class DemoDownloads {
         tools.binary(GoTool.TOFU);
         if (tools.unavailable(GoTool.GITEA).isEmpty()) {
             tools.binary(GoTool.GITEA);
+            tools.binary(GoTool.MINIO);
+            PostgresPackage.install(cache, progress);
             CondaProvider.RANDOM.install(cache, progress);
+            CondaProvider.POSTGRESQL.install(cache, progress);
         }
     }
 }

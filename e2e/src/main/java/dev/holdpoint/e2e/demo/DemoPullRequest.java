@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A change's pull request on Gitea, as people see and use it. */
-record DemoPullRequest(GiteaServer gitea, ChangeWatch changes, String change, String number, String url) {
+record DemoPullRequest(GiteaServer gitea, ChangeWatch changes, Show show, String change, String number, String url) {
     private static final String REPOSITORY = "/repos/" + ExampleShop.REPOSITORY;
     private static final Set<String> HOPELESS = Set.of("Refused", "Failed");
 
     /** Waits until the change has one. */
-    static DemoPullRequest of(GiteaServer gitea, ChangeWatch changes, String change) {
+    static DemoPullRequest of(GiteaServer gitea, ChangeWatch changes, Show show, String change) {
         Kube admin = changes.admin();
         changes.await(
                 change,
@@ -26,6 +26,7 @@ record DemoPullRequest(GiteaServer gitea, ChangeWatch changes, String change, St
         return new DemoPullRequest(
                 gitea,
                 changes,
+                show,
                 change,
                 admin.status(change, ".pullRequest.number"),
                 admin.status(change, ".pullRequest.url"));
@@ -61,7 +62,7 @@ record DemoPullRequest(GiteaServer gitea, ChangeWatch changes, String change, St
 
     void approve(String person) {
         gitea.user(person).review(path(), "APPROVED", get("").at("/head/sha").asText(), "");
-        changes.show().typed(person, "# clicks Approve on " + url, "");
+        show.typed(person, "# clicks Approve on " + url, "");
     }
 
     boolean isDraftWithoutReviewers() {

@@ -135,8 +135,12 @@ final class Reviewers {
                         "--head",
                         head)
                 .attempt();
-        show.typed("auditor", "holdpoint verify --root " + site.rosterRoot() + " --head " + head, result.output());
-        show.check("the ledger holds, from a clone and two pinned digests", result.ok());
+        show.typed(
+                "auditor",
+                "holdpoint verify --root " + site.rosterRoot() + " --head " + head,
+                result.output(),
+                "^SOUND| refused |applied as planned");
+        show.check("the ledger verifies, from a clone and two pinned digests", result.ok());
     }
 
     private static String line(String text, String name) {

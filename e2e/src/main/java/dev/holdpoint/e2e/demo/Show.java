@@ -2,80 +2,120 @@ package dev.holdpoint.e2e.demo;
 
 import java.io.PrintStream;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Prints the demo for a person, and keeps what it printed as a transcript in Markdown. */
 public final class Show {
-    private static final int SHOWN_LINES = 40;
+
     private static final String INTRODUCTION = """
             # Demo
 
-            This is a recording of [`./holdpoint demo`](getting-started.md#run-the-demo), on a local cluster with Gitea.
-            A team imports its states, approves an agent's edit for staging and production, and sees a guard refuse to destroy its database.
+            This is a recording of [`./holdpoint demo`](getting-started.md#run-the-demo), on a local cluster with Gitea, PostgreSQL and MinIO.
 
-            Ada, Ben and Cleo are the team. The prompt of each command names who runs it, and a line with ✓ is a result that the demo checked.
+            Ada, Ben and Cleo are the team. The prompt of each command names who runs it. A line with ✓ is a result that the demo checked. `--verbose` prints the lines that are left out here.
             """;
 
     private final PrintStream out;
-    private final StringBuilder transcript = new StringBuilder();
-    private int failures;
+    private final boolean verbose;
+    private final boolean hidden;
+    private final StringBuilder transcript;
+    private final AtomicInteger failures;
 
-    public Show(PrintStream out) {
+    /** @param verbose whether to print the {@link #details} and whole outputs */
+    public Show(PrintStream out, boolean verbose) {
+        this(out, verbose, false, new StringBuilder(), new AtomicInteger());
+    }
+
+    private Show(PrintStream out, boolean verbose, boolean hidden, StringBuilder transcript, AtomicInteger failures) {
         this.out = out;
+        this.verbose = verbose;
+        this.hidden = hidden;
+        this.transcript = transcript;
+        this.failures = failures;
+    }
+
+    boolean isVerbose() {
+        return verbose;
+    }
+
+    /** The same show for steps that only a verbose one prints. A failed check is always printed. */
+    Show details() {
+        return new Show(out, verbose, !verbose, transcript, failures);
     }
 
     /** A new act. */
     void act(String title) {
-        out.println();
-        out.println("── " + title + " " + "─".repeat(Math.max(2, 100 - title.length())));
-        transcript.append("\n## ").append(title).append("\n\n");
+        print("\n── " + title + " " + "─".repeat(Math.max(2, 100 - title.length())) + "\n", "\n## " + title + "\n");
     }
 
-    /** One sentence of the narrator. */
+    /** One paragraph of the narrator. */
     void say(String text) {
-        out.println();
-        out.println(text);
-        transcript.append('\n').append(text).append('\n');
+        print("\n" + text + "\n", "\n" + text + "\n");
     }
 
     /** What somebody typed and what they saw. */
     void typed(String who, String command, String output) {
-        List<String> lines = output.stripTrailing().lines().toList();
-        out.println();
-        out.println("  " + who + "$ " + command);
-        transcript.append("\n```\n").append(who).append("$ ").append(command).append('\n');
-        for (String line : lines.subList(0, Math.min(lines.size(), SHOWN_LINES))) {
-            out.println("  " + line);
-            transcript.append(line).append('\n');
-        }
-        if (lines.size() > SHOWN_LINES) {
-            String rest = "(" + SHOWN_LINES + " of " + lines.size() + " lines shown)";
-            out.println("  " + rest);
-            transcript.append(rest).append('\n');
-        }
-        transcript.append("```\n");
+        String text = (who + "$ " + command + "\n" + output).stripTrailing() + "\n";
+        print("\n" + text.indent(2), "\n```\n" + text + "```\n");
+    }
+
+    /**
+     * The same with only some lines of the output, unless the show is verbose.
+     *
+     * @param lines a regular expression that is found in the lines to print
+     */
+    void typed(String who, String command, String output, String lines) {
+        typed(
+                who,
+                command,
+                verbose ? output : excerpt(output, Pattern.compile(lines).asPredicate()));
+    }
+
+    /** The whole output if no line is wanted, because something unexpected has happened then. */
+    private static String excerpt(String output, Predicate<String> wanted) {
+        List<String> shown = output.lines().filter(wanted).toList();
+        long all = output.lines().count();
+        return shown.isEmpty() || shown.size() == all
+                ? output
+                : String.join("\n", shown) + "\n(" + shown.size() + " of " + all + " lines)";
     }
 
     /** A text that a person reads, as it is. */
     void page(String title, String text) {
-        out.println();
-        out.println("  " + title);
-        transcript.append("\n**").append(title).append("**\n\n");
-        text.lines().forEach(line -> {
-            out.println("  │ " + line);
-            transcript.append("> ").append(line).append('\n');
-        });
+        print("\n  " + title + "\n" + prefixed("  │ ", text), "\n**" + title + "**\n\n" + prefixed("> ", text));
+    }
+
+    private static String prefixed(String prefix, String text) {
+        return text.lines().map(line -> prefix + line + "\n").collect(Collectors.joining());
     }
 
     /** What was to be seen; the demo ends with 0 only when every one of these held. */
     void check(String what, boolean held) {
-        failures += held ? 0 : 1;
-        out.println("  " + (held ? "✓ " : "✗ ") + what);
-        transcript.append("\n- ").append(held ? "✓ " : "✗ ").append(what).append('\n');
+        if (held) {
+            print("  ✓ " + what + "\n", "\n- ✓ " + what + "\n");
+        } else {
+            failures.incrementAndGet();
+            write("  ✗ " + what + "\n", "\n- ✗ " + what + "\n");
+        }
+    }
+
+    private void print(String text, String markdown) {
+        if (!hidden) {
+            write(text, markdown);
+        }
+    }
+
+    private void write(String text, String markdown) {
+        out.print(text);
         out.flush();
+        transcript.append(markdown);
     }
 
     int failures() {
-        return failures;
+        return failures.get();
     }
 
     /** The text of docs/start/demo.md. */

@@ -1,5 +1,6 @@
 package dev.holdpoint.e2e.install;
 
+import dev.holdpoint.e2e.cluster.Beside;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.Daemons;
@@ -25,13 +26,19 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a team has before it installs Holdpoint: the repository of {@code examples/shop} on a Gitea, and a provider registry. */
+/** What a team has before it installs Holdpoint: {@code examples/shop} and {@link ExampleOrders} on a Gitea, and a provider registry. */
 public final class ExampleShop {
-    public static final List<String> STACKS = List.of("prod", "staging");
+    /** The stacks of {@code examples/shop}, which share their modules. */
+    public static final List<String> SERVICE_STACKS = List.of("prod", "staging");
+
+    public static final List<String> STACKS = Stream.concat(Stream.of(ExampleOrders.STACK), SERVICE_STACKS.stream())
+            .toList();
+
     public static final String REPOSITORY = "shop/infra";
 
     private static final List<String> PEOPLE = List.of("ada", "ben", "cleo");
 
+    private final Path root;
     private final Path examples;
     private final Cache cache;
     private final String name;
@@ -40,6 +47,7 @@ public final class ExampleShop {
 
     /** @param name of the cluster */
     public ExampleShop(Path root, Cache cache, String name, Progress progress) {
+        this.root = root;
         this.examples = root.resolve("examples");
         this.cache = cache;
         this.name = name;
@@ -50,6 +58,10 @@ public final class ExampleShop {
     public GiteaServer gitea(LocalCluster cluster) {
         return new GiteaServer(
                 cache.folder("clusters", name, "gitea"), cluster.authority(), cluster.nodeAddress(), NodePorts.GITEA);
+    }
+
+    public ExampleOrders orders(LocalCluster cluster) {
+        return new ExampleOrders(root, cache, name, progress, cluster);
     }
 
     /** The processes that run beside the cluster and end with it. */
@@ -71,10 +83,23 @@ public final class ExampleShop {
         });
     }
 
-    /** Starts Gitea and the registry, and creates the repository unless it exists. */
+    /** Starts all servers, and creates the repository and the database unless they exist. */
     public void start(LocalCluster cluster) {
-        new LocalRegistry(cache, progress).with(CondaProvider.RANDOM).start(cluster, name);
-        host(cluster, examples.resolve("shop"), REPOSITORY);
+        new LocalRegistry(cache, progress)
+                .with(CondaProvider.RANDOM)
+                .with(CondaProvider.POSTGRESQL)
+                .start(cluster, name);
+        Path files = cache.folder("clusters", name).resolve("example");
+        FileTree.delete(files);
+        Command.of("cp", "-R", examples.resolve("shop").toString(), files.toString())
+                .run();
+        Command.of(
+                        "cp",
+                        "-R",
+                        examples.resolve("orders").toString(),
+                        files.resolve(ExampleOrders.FOLDER).toString())
+                .run();
+        Beside.run(() -> orders(cluster).start(guests()), () -> host(cluster, files, REPOSITORY));
     }
 
     /** Starts Gitea, and creates a repository {@code OWNER/NAME} with the files of a folder unless it exists. */
@@ -138,7 +163,7 @@ public final class ExampleShop {
     /** The values of the placeholders that only these settings have. */
     Map<String, String> values(LocalCluster cluster) {
         GiteaServer gitea = gitea(cluster);
-        Map<String, String> values = new HashMap<>();
+        Map<String, String> values = new HashMap<>(orders(cluster).values());
         values.put("forge", DemoSettings.scalar(gitea.host()));
         values.put("registry", DemoSettings.scalar(LocalRegistry.url(cluster)));
         String firstCommit = Command.of("git", "rev-list", "--max-parents=0", "main")
@@ -151,8 +176,9 @@ public final class ExampleShop {
     }
 
     /** The Secrets that the stacks name, and the permissions to import a state. */
-    void apply(Kubectl admin, Kubectl installer) {
-        String secrets = STACKS.stream()
+    void apply(LocalCluster cluster, Kubectl admin, Kubectl installer) {
+        orders(cluster).handOverCredentials(admin);
+        String secrets = SERVICE_STACKS.stream()
                 .map(stack -> """
                         ---
                         apiVersion: v1

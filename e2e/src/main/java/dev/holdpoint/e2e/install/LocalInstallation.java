@@ -88,7 +88,7 @@ public final class LocalInstallation implements ClusterInstallation {
         return same;
     }
 
-    /** The same with the example's repository on Gitea, and its two stacks; before anything is installed. */
+    /** The same with the example's repository on Gitea, and its stacks; before anything is installed. */
     public LocalInstallation with(ExampleShop shop) {
         LocalInstallation same = new LocalInstallation(root, cache, name, progress, aws, kms);
         same.example = Optional.of(shop);
@@ -101,7 +101,8 @@ public final class LocalInstallation implements ClusterInstallation {
 
     /** Forgets people, their keys, the Git server's repositories and the pinned roster: the next one begins anew. */
     public void forget() {
-        for (String part : List.of("people", "git", "gitea", "demo", "estate", "roster-pin", FirstDay.HOME)) {
+        for (String part :
+                List.of("people", "git", "gitea", ExampleOrders.STACK, "demo", "estate", "roster-pin", FirstDay.HOME)) {
             FileTree.delete(cache.folder("clusters", name).resolve(part));
         }
     }
@@ -161,7 +162,7 @@ public final class LocalInstallation implements ClusterInstallation {
             Beside.run(
                     new Images(root, cache, progress)::holdpoint,
                     () -> example.ifPresentOrElse(
-                            shop -> progress.step("starting Gitea", () -> shop.start(cluster)),
+                            shop -> progress.step("starting Gitea, PostgreSQL and MinIO", () -> shop.start(cluster)),
                             () -> new LocalGitServer(gitFolder()).start(cluster, daemons(), people(), estate())));
         }
     }
@@ -278,9 +279,11 @@ public final class LocalInstallation implements ClusterInstallation {
 
     private void secrets(LocalCluster cluster) {
         Kubectl admin = new Kubectl(kubectl(), cluster.adminKubeconfig());
-        example.ifPresent(shop -> shop.apply(admin, new Kubectl(kubectl(), cluster.kubeconfig(Release.INSTALLER))));
+
         if (kms.isEmpty()) {
             new RoleSecrets(people(), passwords(cluster), repositoryUrl(cluster), Optional.empty()).applyAs(admin);
+            example.ifPresent(
+                    shop -> shop.apply(cluster, admin, new Kubectl(kubectl(), cluster.kubeconfig(Release.INSTALLER))));
             return;
         }
         try (FakeKms key = new FakeKms(FakeAws.endpoint(cluster.nodeAddress()))) {

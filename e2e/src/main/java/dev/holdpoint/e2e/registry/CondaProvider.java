@@ -7,16 +7,24 @@ import dev.holdpoint.e2e.cluster.Conda;
 import dev.holdpoint.e2e.cluster.Progress;
 import java.nio.file.Path;
 
-/** A provider of the {@code hashicorp} namespace that conda-forge builds. */
-public record CondaProvider(String type, String version) {
+/** A provider that conda-forge builds. */
+public record CondaProvider(String namespace, String type, String version) {
     /** 28 MB. */
     public static final CondaProvider RANDOM = new CondaProvider("random", "3.9.0");
 
     /** 1.3 GB. */
     public static final CondaProvider AWS = new CondaProvider("aws", "6.46.0");
 
+    /** 16 MB. */
+    public static final CondaProvider POSTGRESQL = new CondaProvider("cyrilgdn", "postgresql", "1.26.0");
+
+    /** One of the {@code hashicorp} namespace. */
+    public CondaProvider(String type, String version) {
+        this("hashicorp", type, version);
+    }
+
     public String source() {
-        return "hashicorp/" + type;
+        return namespace + "/" + type;
     }
 
     /** Installs it into the cache unless it is there, and returns the folder with its program. */
@@ -26,8 +34,9 @@ public record CondaProvider(String type, String version) {
                         "the provider " + source() + " comes from conda-forge, and no conda client is in use",
                         "Put micromamba, mamba or conda on the PATH and leave HOLDPOINT_TOOLS unset."))
                 .install("terraform-provider-" + type, version, cache, progress)
-                .resolve("plugins/registry.terraform.io")
-                .resolve(source())
+                // conda-forge files every provider under this namespace.
+                .resolve("plugins/registry.terraform.io/hashicorp")
+                .resolve(type)
                 .resolve(version)
                 .resolve(ProviderPackage.platform());
     }

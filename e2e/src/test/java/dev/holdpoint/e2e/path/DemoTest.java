@@ -28,7 +28,8 @@ final class DemoTest {
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         try {
             int failures = new Demo(
-                            site(place.installed()), new Show(new PrintStream(shown, true, StandardCharsets.UTF_8)))
+                            site(place.installed()),
+                            new Show(new PrintStream(shown, true, StandardCharsets.UTF_8), true))
                     .play();
             assertThat(failures)
                     .as(() -> shown.toString(StandardCharsets.UTF_8))

@@ -13,7 +13,6 @@ import dev.holdpoint.e2e.cluster.GoTool;
 import dev.holdpoint.e2e.cluster.GoTools;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
 import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.demo.ExampleDemo;
 import dev.holdpoint.e2e.demo.ExistingState;
@@ -26,7 +25,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -62,32 +63,21 @@ final class ExampleDemoTest {
                     .withName("operator-git")
                     .patch(PatchContext.of(PatchType.JSON_MERGE), """
                             {"stringData": {"webhook-secret": "It's a Secret to Everybody\\n"}}""");
-            Show show = new Show(System.err);
-            int failures = new ExampleDemo(
-                            DemoTest.site(installed),
-                            new ExampleShop(root, cache, installed.name(), progress),
-                            new ExistingState(root, cache, progress),
-                            show)
-                    .play();
-            String transcript = show.recording();
-            assertThat(failures)
-                    .as(() -> transcript
-                                    .lines()
-                                    .filter(line -> line.contains("✗"))
-                                    .toList()
-                            + RoleLogs.tail(admin)
-                            + transcript)
-                    .isZero();
-            if (Boolean.getBoolean("holdpoint.write")) {
-                TextFile.write(root.resolve("docs/start/demo.md"), transcript);
-            }
-            assertThat(transcript)
+            String story = play(installed, admin, false);
+            assertThat(story)
                     .contains(
-                            "✓ the state is imported",
-                            "✓ production waited, and was applied after staging",
-                            "✓ the pull request shows as merged",
-                            "✓ the console lists both stacks",
-                            "✓ the deletion guard refuses");
+                            "✓ finance reads the orders",
+                            "✓ the guard refuses the plan",
+                            "✓ Holdpoint has the bucket's lock",
+                            "✓ the ledger verifies",
+                            "✓ the console lists all stacks");
+            // The command adds ten lines of its own.
+            assertThat(story.lines()).hasSizeLessThanOrEqualTo(140);
+            assertThat(play(installed, admin, true))
+                    .contains(
+                            "an earlier demo on this cluster",
+                            "✓ the state is unchanged",
+                            "✓ production waited, and was applied after staging");
             aPersonsPullRequestIsAppliedAndMerged(
                     admin, new ExampleShop(root, cache, installed.name(), progress).gitea(installed.cluster()));
             doctorFindsNoProblemOnTheForge(admin);
@@ -95,6 +85,21 @@ final class ExampleDemoTest {
         } finally {
             installed.stop();
         }
+    }
+
+    /** Returns what the demo printed. */
+    private static String play(InstalledCluster installed, KubernetesClient admin, boolean verbose) throws IOException {
+        Progress progress = new Progress(System.err, installed.cache());
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        int failures = new ExampleDemo(
+                        DemoTest.site(installed),
+                        new ExampleShop(installed.root(), installed.cache(), installed.name(), progress),
+                        new ExistingState(installed.root(), installed.cache(), progress),
+                        new Show(new PrintStream(out, true, StandardCharsets.UTF_8), verbose))
+                .play(progress);
+        String printed = out.toString(StandardCharsets.UTF_8);
+        assertThat(failures).as(() -> RoleLogs.tail(admin) + printed).isZero();
+        return printed;
     }
 
     /** Cleo and Ben use only the forge; the API server is read to know when to go on. */
