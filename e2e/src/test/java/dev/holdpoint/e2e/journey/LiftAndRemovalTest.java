@@ -3,10 +3,6 @@ package dev.holdpoint.e2e.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 
 /** A guarded resource is destroyed in two decisions: the signers lift the guard, and two people approve the critical plan. */
@@ -51,16 +47,5 @@ class LiftAndRemovalTest extends OnSharedInstallation {
                   addresses: [%s]
                 """.formatted(folder, stack, QUEUE));
         bothSign("y", command(open("Guard the queue"), "holdpoint settings approve"));
-    }
-
-    /** A key approves critical plans only when it is a day old. */
-    private void ageTheKeys() throws IOException {
-        branch(folder + "-keys");
-        String roster = ".holdpoint/settings/10-roster.yaml";
-        Instant added = Instant.now().minus(Duration.ofDays(2)).truncatedTo(ChronoUnit.SECONDS);
-        write(
-                roster,
-                Files.readString(ada.checkout().resolve(roster)).replaceAll("added: .*", "added: \"" + added + "\""));
-        bothSign("y", command(open("Date the keys"), "holdpoint settings approve"));
     }
 }

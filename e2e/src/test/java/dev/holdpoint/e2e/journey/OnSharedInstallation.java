@@ -3,6 +3,10 @@ package dev.holdpoint.e2e.journey;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.install.NewUser;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -50,11 +54,16 @@ abstract class OnSharedInstallation extends TeamJourney {
             Command.of("cp", "-R", SharedInstallation.FILES.resolve(name).toString(), folder)
                     .in(ada.checkout())
                     .run();
-            pushAsAdministrator(
-                    "git add -A && git commit -qm 'Add " + folder + "' && git push -q origin HEAD:main", "main");
-            bothSign("y", "holdpoint stack add --sign");
+            addStacks();
         }
         branch(folder);
+    }
+
+    /** Pushes the new root modules in Ada's clone to main, and has their stacks signed. */
+    void addStacks() throws IOException {
+        pushAsAdministrator(
+                "git add -A && git commit -qm 'Add " + folder + "' && git push -q origin HEAD:main", "main");
+        bothSign("y", "holdpoint stack add --sign");
     }
 
     /** Ada types the commands while she may push, and force-push, to these protected branches. */
@@ -103,5 +112,16 @@ abstract class OnSharedInstallation extends TeamJourney {
     String state(String field) {
         return admin.run("get", "sstate", stack, "-n", "holdpoint-state", "-o", "jsonpath={.status." + field + "}")
                 .strip();
+    }
+
+    /** A key approves critical plans only when it is a day old. */
+    void ageTheKeys() throws IOException {
+        branch(folder + "-keys");
+        String roster = ".holdpoint/settings/10-roster.yaml";
+        Instant added = Instant.now().minus(Duration.ofDays(2)).truncatedTo(ChronoUnit.SECONDS);
+        write(
+                roster,
+                Files.readString(ada.checkout().resolve(roster)).replaceAll("added: .*", "added: \"" + added + "\""));
+        bothSign("y", command(open("Date the keys"), "holdpoint settings approve"));
     }
 }
