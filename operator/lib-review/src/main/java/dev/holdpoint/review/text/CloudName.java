@@ -68,6 +68,11 @@ final class CloudName {
         return attribute.equals("name") || one.facts().identity().contains(attribute);
     }
 
+    /** Whether the name is inside this block, as a Kubernetes object's is inside {@code metadata}. */
+    static boolean containsName(ClassifiedChange one, String block) {
+        return one.facts().identity().stream().anyMatch(path -> path.startsWith(block + "."));
+    }
+
     static boolean hasSecretId(ClassifiedChange one) {
         String type = one.action().type();
         return type.startsWith("random_") || one.facts().traits().credential() || Patterns.secretName(type);

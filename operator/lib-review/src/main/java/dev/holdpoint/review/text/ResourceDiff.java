@@ -200,7 +200,9 @@ record ResourceDiff(String shown, String collapsed, boolean cut) {
                     .toList();
             for (String name : rest) {
                 List<DiffLine> lines = render(name);
-                boolean fits = (flagged && !name.equals("tags_all")) || lines.size() <= room;
+                boolean fits = (flagged && !name.equals("tags_all"))
+                        || lines.size() <= room
+                        || CloudName.containsName(one, name);
                 room -= fits ? lines.size() : 0;
                 put(fits ? visible : collapsed, name, lines);
             }

@@ -193,4 +193,14 @@ class DiffContentsTest {
                 !         -> (known after apply)
                 """);
     }
+
+    @Test
+    void a_new_kubernetes_object_shows_its_name_and_namespace() {
+        String plan = planOf("kubernetes_persistent_volume_claim_v1.uploads", """
+                'actions': ['create'], 'before': null,
+                'after': {'metadata': [{'name': 'files', 'namespace': 'shop'}], 'spec': [{'storage_class_name': 'standard'}]},
+                'after_unknown': {'metadata': [{'generation': true, 'resource_version': true, 'uid': true}]}""");
+
+        assertThat(review(plan).markdown().split("<details>", -1)[0]).contains("= \"files\"", "= \"shop\"");
+    }
 }

@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Pods apply with real providers to real servers. Plans get a login that only reads, and the guards are those of {@code stack add}. */
-class RealProvidersTest extends OnSharedInstallation {
+class RealServersTest extends OnSharedInstallation {
 
     private static final Path MODULES = ROOT.resolve("e2e/src/test/resources/providers");
     private static final String DATABASE = "postgresql_database.invoices";
@@ -63,8 +63,9 @@ class RealProvidersTest extends OnSharedInstallation {
                 .run();
         server.client(PostgresServer.ADMIN, "createdb", folder + "_trial").run();
         assertThat(restore(server, dump, folder + "_trial")).isEqualTo(content);
+        // The second signer also types where the backup is.
         bothSign(
-                DATABASE,
+                "'" + DATABASE + "\n" + dump.toUri() + "'",
                 command(pull, "holdpoint guard lift") + " --backup " + dump.toUri() + " --taken " + taken
                         + " --restored now");
 
@@ -75,8 +76,8 @@ class RealProvidersTest extends OnSharedInstallation {
                 "tier critical",
                 dump.getFileName().toString());
         assertThat(server.psql(PostgresServer.ADMIN, folder, CONTENT).run()).isEqualTo(content);
-        ben.type("echo " + DATABASE + " | " + command(pull, "holdpoint approve"));
-        clickApprove(pull, "cleo");
+        ben.type("echo " + DATABASE + " | " + command(pull, "holdpoint approve holdpoint-agents"));
+        gitea.user("cleo").review(path(pull), "APPROVED", head(pull), DATABASE);
         awaitMerge(pull);
 
         assertThat(server.psql(
