@@ -19,24 +19,24 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * after any other, and again.
  */
 @ExtendWith(InstallationExtension.class)
-abstract class OnSharedInstallation extends TeamJourney {
+public abstract class OnSharedInstallation extends TeamJourney {
     /** For a journey whose failure would fail the others too. */
     static final int LAST = Order.DEFAULT + 1;
 
-    SharedInstallation installation;
-    NewUser ben;
+    protected SharedInstallation installation;
+    protected NewUser ben;
 
     /** The journey's folder in the repository. */
-    String folder;
+    protected String folder;
 
     /** The stack of the root module {@code dev} in that folder. */
-    String stack;
+    protected String stack;
 
     /** The {@code main.tf} of that root module. */
-    String file;
+    protected String file;
 
     @BeforeEach
-    void join(SharedInstallation shared) throws IOException {
+    protected void join(SharedInstallation shared) throws IOException {
         installation = shared;
         use(shared.site());
         ben = site.colleague("ben");
@@ -60,7 +60,7 @@ abstract class OnSharedInstallation extends TeamJourney {
     }
 
     /** Pushes the new root modules in Ada's clone to main, and has their stacks signed. */
-    void addStacks() throws IOException {
+    protected void addStacks() throws IOException {
         pushAsAdministrator(
                 "git add -A && git commit -qm 'Add " + folder + "' && git push -q origin HEAD:main", "main");
         bothSign("y", "holdpoint stack add --sign");
@@ -89,7 +89,7 @@ abstract class OnSharedInstallation extends TeamJourney {
     }
 
     /** The agent proposes the edits in Ada's clone. Returns the number of the pull request. */
-    String propose(String title) {
+    protected String propose(String title) {
         return pullRequest(ada.type(AS_AGENT + " --title '" + title + "'"));
     }
 
@@ -103,7 +103,7 @@ abstract class OnSharedInstallation extends TeamJourney {
         }
     }
 
-    void apply(String pull, String... plan) {
+    protected void apply(String pull, String... plan) {
         approve(pull, plan);
         awaitMerge(pull);
     }
@@ -115,7 +115,7 @@ abstract class OnSharedInstallation extends TeamJourney {
     }
 
     /** A key approves critical plans only when it is a day old. */
-    void ageTheKeys() throws IOException {
+    protected void ageTheKeys() throws IOException {
         branch(folder + "-keys");
         String roster = ".holdpoint/settings/10-roster.yaml";
         Instant added = Instant.now().minus(Duration.ofDays(2)).truncatedTo(ChronoUnit.SECONDS);

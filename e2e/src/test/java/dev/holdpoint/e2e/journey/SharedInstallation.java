@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param folder for what later runs must know of it
  */
-record SharedInstallation(TeamSite site, Path folder) implements AutoCloseable {
+public record SharedInstallation(TeamSite site, Path folder) implements AutoCloseable {
     /** The repository's first commit, with a folder for each journey. */
     static final Path FILES = TeamSite.ROOT.resolve("e2e/src/test/resources/journeys");
 
@@ -69,7 +69,7 @@ record SharedInstallation(TeamSite site, Path folder) implements AutoCloseable {
     }
 
     /** The name itself on first use in this installation, and afterwards with a number that is new. */
-    String unused(String name) {
+    public String unused(String name) {
         Path counter = folder.resolve("uses").resolve(name);
         int use = TextFile.readIfThere(counter).map(Integer::parseInt).orElse(0) + 1;
         TextFile.write(counter, Integer.toString(use));

@@ -123,6 +123,9 @@ class ApplyProgressTextTest {
         status.plan = new PlanStatus();
         status.plan.counts = new Counts();
         status.plan.counts.create = 2;
+        status.plan.counts.update = 0;
+        status.plan.counts.replace = 0;
+        status.plan.counts.delete = 0;
         status.outcome = new OutcomeStatus();
         status.outcome.result = OutcomeResult.PartlyDone;
         status.outcome.serialBefore = 3L;

@@ -1,4 +1,4 @@
-package dev.holdpoint.e2e.journey;
+package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import dev.holdpoint.e2e.cluster.BareCluster;
 import dev.holdpoint.e2e.cluster.Cache;
 import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.install.Kubectl;
+import dev.holdpoint.e2e.journey.OnSharedInstallation;
 import dev.holdpoint.e2e.postgres.PostgresPackage;
 import dev.holdpoint.e2e.postgres.PostgresServer;
 import dev.holdpoint.e2e.registry.CondaProvider;
