@@ -201,6 +201,7 @@ class DiffContentsTest {
                 'after': {'metadata': [{'name': 'files', 'namespace': 'shop'}], 'spec': [{'storage_class_name': 'standard'}]},
                 'after_unknown': {'metadata': [{'generation': true, 'resource_version': true, 'uid': true}]}""");
 
-        assertThat(review(plan).markdown().split("<details>", -1)[0]).contains("= \"files\"", "= \"shop\"");
+        assertThat(review(plan).markdown().split("<summary>Other attributes", -1)[0])
+                .contains("= \"files\"", "= \"shop\"");
     }
 }
