@@ -205,7 +205,7 @@ public final class TeamSite implements AutoCloseable {
     }
 
     /** Stops Gitea, hands over the folder with its repositories and database, and starts it again. */
-    void withGiteaStopped(Consumer<Path> work) {
+    public void withGiteaStopped(Consumer<Path> work) {
         gitea.stop(shop.guests());
         work.accept(empty.folder().resolve("gitea"));
         shop.host(cluster(), files, ExampleShop.REPOSITORY);
