@@ -35,8 +35,13 @@ public record ServerProcess(Daemons daemons, String name) implements AutoCloseab
         return "The log of " + name + " ends with:\n" + daemons.lastWords(name);
     }
 
+    /** Also ends its children, because a start script may not replace itself with the server. */
     @Override
     public void close() {
+        List<ProcessHandle> children = daemons.alive(name).flatMap(ProcessHandle::of).stream()
+                .flatMap(ProcessHandle::descendants)
+                .toList();
         daemons.stop(name, Duration.ZERO);
+        children.forEach(ProcessHandle::destroyForcibly);
     }
 }

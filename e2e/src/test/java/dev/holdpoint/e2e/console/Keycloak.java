@@ -51,7 +51,8 @@ final class Keycloak implements AutoCloseable {
                                 fetch(root).resolve("bin/kc.sh").toString(),
                                 "start-dev",
                                 "--db=dev-mem",
-                                "--http-enabled=false",
+                                // The development mode always serves plain HTTP too.
+                                "--http-port=" + LoopbackPort.free(),
                                 "--http-host=127.0.0.1",
                                 "--https-port=" + port,
                                 "--https-certificate-file=" + tls.certificate(),
