@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** A rejection belongs to its pull request. With the real roles and engine, on the fake GitHub; dora has no key, and owns all agents but the last, which is ada's. */
+@InPodLane
 class LastingRejectionTest extends OnBusyStacks {
     private static final String ADDED = "resource \"terraform_data\" \"added\" {\n  input = \"unwanted\"\n}\n";
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the apply of one ordinary pull request affects the others, with the real engine on the fake GitHub. */
+@InPodLane
 class NeighbourChangesTest extends OnSeveralStacks {
     NeighbourChangesTest() {
         super(GitHubRepository::withApps);

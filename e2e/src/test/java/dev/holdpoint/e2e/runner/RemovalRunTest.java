@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.settings.edit.SettingsYaml;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Removes and moves resources, from each refusal through its lift to the apply. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@InPodLane
 final class RemovalRunTest {
     private static final String SERVERS = MaintainedShop.SERVERS;
     private static final String ORDERS = "resource \"terraform_data\" \"data_orders\" {}\n";

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.review.text.EngineComparison;
 import dev.holdpoint.testing.Processes;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares reviews with {@code show} and {@code show -json} of the same plan file, on a real engine. */
+@InPodLane
 class ReviewAgainstEngineTest {
     private static final Pattern HEADER = Pattern.compile("(?m)^  # (?=(?:data\\.)?terraform_)");
 

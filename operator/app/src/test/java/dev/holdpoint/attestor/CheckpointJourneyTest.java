@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real roles go on across a checkpoint that the attestor writes into a ledger of an earlier release. */
 @Tag("slow")
+@Tag("release")
 class CheckpointJourneyTest {
 
     private static final String OTHER = "other";

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the objects that a role and an apply pod fetch. */
 @Tag("slow")
+@Tag("release")
 class FetchDepthTest {
     private static final RefScope ROLE = RefScope.ofRole("main");
     private static final String CHANGE = "refs/heads/holdpoint/payments/chg";

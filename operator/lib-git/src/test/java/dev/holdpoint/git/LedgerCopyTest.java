@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A role's shallow copy of a ledger that real Git serves. */
 @Tag("slow")
+@Tag("release")
 class LedgerCopyTest {
 
     private Path folder;

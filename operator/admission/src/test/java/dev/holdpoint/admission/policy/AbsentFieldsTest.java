@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * object, the caller's groups, a name. An expression that stumbles over it denies as well, but with words that nobody understands.
  */
 @Tag("slow")
+@Tag("release")
 class AbsentFieldsTest {
     private static final YAMLMapper YAML = new YAMLMapper();
 

@@ -65,6 +65,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A forge is set back, and the signers continue with the real command, attestor, controller and apply gate. */
 @Tag("slow")
+@Tag("release")
 class LedgerGapTest {
     private static final String UNTIL = "2026-11-25T00:00:00Z";
     private static final Instant LATER = Shop.NOW.plus(Duration.ofMinutes(10));
