@@ -72,6 +72,7 @@ class ArchitectureTest {
                         "ChangeOperation",
                         "PrunedItemStore",
                         "Proposer",
+                        "EarlierProposals",
                         "Reapply",
                         "StateChanges",
                         "PullRequestPlanner",

@@ -2,15 +2,10 @@ package dev.holdpoint.cli.propose;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeSpec;
-import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.cli.ChangeFinder;
-import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
@@ -20,7 +15,6 @@ import dev.holdpoint.core.change.PlanScope;
 import dev.holdpoint.kubernetes.KubeFailure;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.change.ChangeIds;
-import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.change.PlanScopes;
 import dev.holdpoint.review.text.Sentences;
@@ -29,7 +23,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +40,7 @@ public final class Proposer {
     private final Consumer<String> progress;
     private final Consumer<String> warnings;
     private final CredentialCheck credentials;
+    private final EarlierProposals proposals;
 
     /** Whether an open change with the same title counts as an earlier attempt of this request. */
     private boolean once;
@@ -64,6 +58,7 @@ public final class Proposer {
         this.progress = progress;
         this.warnings = warnings;
         this.credentials = new CredentialCheck(client, warnings);
+        this.proposals = new EarlierProposals(client, namespace);
     }
 
     /** @param leftOut edited or new files that are not in the change */
@@ -71,7 +66,7 @@ public final class Proposer {
 
     public Opened open() {
         return request.reapply()
-                ? reapply(request.stack(), refusedReapply())
+                ? reapply(request.stack(), proposals.refusedReapply(request))
                 : propose(request.stack(), Optional.empty());
     }
 
@@ -81,26 +76,8 @@ public final class Proposer {
         return open();
     }
 
-    private Optional<InfrastructureChange> withSameTitle(ChangeSpec asked) {
-        List<InfrastructureChange> found = new ArrayList<>();
-        new ChangeFinder(client, namespace).forEach(change -> {
-            ChangeSpec spec = change.getSpec();
-            if (spec.title.equals(asked.title)
-                    && spec.requester.equals(asked.requester)
-                    && spec.stacks.equals(asked.stacks)
-                    && isRevisable(change)
-                    && !ChangeObservation.of(change).hasEnded()) {
-                found.add(change);
-            }
-        });
-        return found.stream()
-                .filter(change -> found.stream()
-                        .noneMatch(other -> change.getMetadata().getName().equals(other.getSpec().supersedes)))
-                .findFirst();
-    }
-
     private InfrastructureChange repeated(ChangeSpec asked, InfrastructureChange open) {
-        if (!asksTheSame(asked, open)) {
+        if (!proposals.asksTheSame(asked, open)) {
             throw UserError.badInput("your change " + ChangeIds.of(open)
                     + " has this title, and other edits or options. Revise that change"
                     + (open.getSpec().stillDraft() ? " or mark it ready" : "")
@@ -108,56 +85,6 @@ public final class Proposer {
         }
         progress.accept("This change was already open.");
         return open;
-    }
-
-    private boolean asksTheSame(ChangeSpec asked, InfrastructureChange earlier) {
-        var json = client.getKubernetesSerialization();
-        ChangeSpec compared = json.clone(asked);
-        compared.supersedes = earlier.getSpec().supersedes;
-        compared.draft = earlier.getSpec().draft;
-        if (earlier.getSpec().source.baseCommit == null) {
-            compared.source.baseCommit = null;
-        }
-        return asked.stillDraft() == earlier.getSpec().stillDraft()
-                && json.asJson(compared).equals(json.asJson(earlier.getSpec()));
-    }
-
-    /** No checkout remembers a change without edits. The caller's refused one is revised, so that its pull request continues. */
-    private Optional<InfrastructureChange> refusedReapply() {
-        List<InfrastructureChange> refused = new ArrayList<>();
-        if (!request.separate()) {
-            new ChangeFinder(client, namespace).forEach(change -> {
-                if (isRefused(change)
-                        && ChangeOrigin.of(change).reapply()
-                        && change.getMetadata().getNamespace().equals(namespace)
-                        && change.getSpec().stacks.contains(request.stack())
-                        && PlanScopes.of(change.getSpec()).equals(request.scope())
-                        && isRevisable(change)
-                        && change.getSpec().requester.equals(cluster.user())) {
-                    refused.add(change);
-                }
-            });
-        }
-        return refused.stream()
-                .max(Comparator.comparing(change -> change.getMetadata().getCreationTimestamp()));
-    }
-
-    private static boolean isRefused(InfrastructureChange change) {
-        return ChangeState.phase(change) == Phase.Refused || lacksLift(change);
-    }
-
-    /** Proposing such a change again gets it a current plan at once, and loses no approval. */
-    private static boolean isOutdated(InfrastructureChange change) {
-        ChangeStatus status = change.getStatus();
-        return status != null && status.outdatedSince != null && status.line == null && status.votes == null;
-    }
-
-    /** Only a newer change can use a lift. A lift edits the settings, so this one may be planning again, only to be refused again. */
-    private static boolean lacksLift(InfrastructureChange change) {
-        Phase phase = ChangeState.phase(change);
-        return (phase == Phase.Refused || phase == Phase.Planning)
-                && change.getStatus().plan != null
-                && change.getStatus().plan.lifts != null;
     }
 
     /** Supersedes this change, whichever branch it was proposed from. */
@@ -174,7 +101,7 @@ public final class Proposer {
         if (!earlier.getSpec().requester.equals(cluster.user())) {
             throw UserError.badInput(name + " belongs to another requester; propose a change of your own");
         }
-        if (!isRevisable(earlier)) {
+        if (!EarlierProposals.isRevisable(earlier)) {
             throw UserError.badInput(name
                     + " is withdrawn, being applied, merged or over, so it cannot be revised; propose a new change");
         }
@@ -279,8 +206,9 @@ public final class Proposer {
         Optional<InfrastructureChange> earlier = revised.or(() -> tree.proposed(name)
                 .filter(it -> !request.separate())
                 .flatMap(it -> cluster.change(namespace, it))
-                .filter(it ->
-                        it.getSpec().stacks.contains(name) && isRevisable(it) && isOwnOrWarn(it, asked.requester)));
+                .filter(it -> it.getSpec().stacks.contains(name)
+                        && EarlierProposals.isRevisable(it)
+                        && isOwnOrWarn(it, asked.requester)));
         if (!paths.isEmpty()) {
             asked.source.baseCommit = tree.forkFrom(origin.base())
                     .or(() -> tree.forkFrom(from))
@@ -312,7 +240,8 @@ public final class Proposer {
                                 .proposed(it.getMetadata().getName())
                                 .flatMap(name -> cluster.change(namespace, name))
                                 .stream())
-                .filter(it -> isRevisable(it) && it.getSpec().requester.equals(cluster.user()))
+                .filter(it -> EarlierProposals.isRevisable(it)
+                        && it.getSpec().requester.equals(cluster.user()))
                 .limit(1)
                 .flatMap(it -> all.stream()
                         .filter(stack ->
@@ -367,20 +296,6 @@ public final class Proposer {
         }
     }
 
-    private static boolean isRevisable(InfrastructureChange change) {
-        return change.getSpec().withdrawal == null
-                && switch (ChangeState.phase(change)) {
-                    case Pending, Open, Planning, AwaitingApproval, Approved, Refused, Rejected, Reviewed, Drafted ->
-                        true;
-                    // `/holdpoint plan` finishes a failed change in another one, and merges its pull request.
-                    case Failed, Applied ->
-                        !PlanScopes.isAppliedInFull(change)
-                                && (change.getStatus().pullRequest == null
-                                        || change.getStatus().pullRequest.state != PullRequestState.Merged);
-                    case Applying, Withdrawn, Superseded, Expired, Merged -> false;
-                };
-    }
-
     private void demandDrafts(String stack) {
         if (request.draft()
                 && StackChoice.named(ClusterObjects.all(client, InfrastructureStack.class), stack)
@@ -409,16 +324,11 @@ public final class Proposer {
                 .map(credentials::masked)
                 .or(() -> before.map(it -> it.reasoning))
                 .orElse(asked.title);
-        Optional<InfrastructureChange> attempt = once ? withSameTitle(asked) : Optional.empty();
+        Optional<InfrastructureChange> attempt = once ? proposals.withSameTitle(asked) : Optional.empty();
         if (attempt.isPresent()) {
             return repeated(asked, attempt.get());
         }
-        if (earlier.isPresent()
-                && ChangeState.isOpen(earlier.get())
-                && !PlanScopes.isAppliedInPart(earlier.get())
-                && !lacksLift(earlier.get())
-                && !isOutdated(earlier.get())
-                && asksTheSame(asked, earlier.get())) {
+        if (earlier.isPresent() && proposals.canKeep(earlier.get(), asked)) {
             return earlier.get();
         }
         asked.supersedes = earlier.map(it -> it.getMetadata().getName()).orElse(null);
