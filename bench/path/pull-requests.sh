@@ -52,9 +52,9 @@ holdpoint_approve() { # NUMBER
 
 atlantis_approve() { forge_token="$approver_token" forge "repos/bench/infra/issues/$1/comments" '{"body": "atlantis apply"}'; } # NUMBER
 
-# Prints the milliseconds to the review, those from the approval to the merge, and the counts.
+# Prints the milliseconds to the review, those from the approval to the merge, and the counts. Writes the processor times to a file.
 round() { # PRODUCT COUNT
-  local folder="${clones[$1]}" name number opened reviewed approved merged
+  local folder="${clones[$1]}" name number opened reviewed approved merged sampler
   name="bench$(now)"
   as_author "$folder" fetch -q origin main
   as_author "$folder" checkout -q -b "$name" FETCH_HEAD
@@ -62,6 +62,10 @@ round() { # PRODUCT COUNT
   as_author "$folder" commit -qam "$name"
   as_author "$folder" push -q origin "$name" 2>"$work/push.log" || { cat "$work/push.log" >&2; exit 1; }
   sleep 30 # Gitea processes the push, and the other product finishes its round.
+  python3 -B "$here/bench/path/cpu.py" >"$work/$1-$2.$turn.cpu" &
+  sampler=$!
+  peers+=("$sampler")
+  sleep 0.5
   opened="$(now)"
   number="$("$1_open" "{\"base\": \"main\", \"head\": \"$name\", \"title\": \"Bench\"}" |
     python3 -c 'import json, sys; print(json.load(sys.stdin)["number"])')"
@@ -71,6 +75,9 @@ round() { # PRODUCT COUNT
   approved="$(now)"
   "$1_approve" "$number"
   merged="$(eventually written "$1" "$approved" "/pulls/$number/merge")"
+  kill "$sampler"
+  wait "$sampler"
+  unset 'peers[-1]'
   echo "$((reviewed - opened)) $((merged - approved)) $(counted "$1" "$opened" "$merged")"
 }
 
@@ -94,4 +101,17 @@ for width in "${widths[@]}"; do
     for figure in 1 2 3 4 5 6; do row+=" $(tail -n +2 "$work/$product-$width" | cut -d' ' -f"$figure" | spread) |"; done
     echo "$row"
   done
+done
+
+echo
+columns=()
+for width in "${widths[@]}"; do columns+=("atlantis-$width" "holdpoint-$width"); done
+echo "| processor seconds from opening to merge |$(printf ' %s |' "${columns[@]}")"
+echo "|---|$(printf -- '---|%.0s' "${columns[@]}")"
+cut -f1 "$work/${columns[0]}.0.cpu" | while IFS= read -r component; do
+  row="| $component |"
+  for series in "${columns[@]}"; do
+    row+=" $(awk -F '\t' -v name="$component" '$1 == name {print $2}' "$work/$series".[1-9]*.cpu | median) |"
+  done
+  echo "$row"
 done
