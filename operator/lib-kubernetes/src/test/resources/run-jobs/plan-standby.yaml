@@ -13,7 +13,7 @@ metadata:
     holdpoint.dev/kind: "plan"
     holdpoint.dev/stack: "shop"
     holdpoint.dev/standby: "1"
-  name: "plan-bl6ysofxxbndsi5idhb3zsfwvgeuvkklnh7sid3l"
+  name: "plan-warm-bl6ysofxxbndsi5idhb3zsfwvgeuvkklnh7sid3l"
   namespace: "holdpoint-runs-plan"
 spec:
   backoffLimit: 0

@@ -13,7 +13,7 @@ metadata:
     holdpoint.dev/kind: "render"
     holdpoint.dev/stack: "shop"
     holdpoint.dev/standby: "1"
-  name: "render-imivflr4gpxhq45q3ktpjpcmtrhdrd2ih2p4rrvp"
+  name: "render-warm-imivflr4gpxhq45q3ktpjpcmtrhdrd2ih2p4rrvp"
   namespace: "holdpoint-runs-render"
 spec:
   backoffLimit: 0

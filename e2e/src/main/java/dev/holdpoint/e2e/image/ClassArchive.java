@@ -31,8 +31,8 @@ final class ClassArchive {
     private static final String REHEARSAL = "dev.holdpoint.app.main.CdsTraining";
 
     /**
-     * Archived whether or not the training run loads them. That run has no cluster and no Git server, so it reaches little of
-     * what the roles and an apply pod's gate do.
+     * Archived whether or not the training run loads them. That run applies one change without a forge, so it misses much of
+     * what the roles and an apply pod's gate can do.
      */
     private static final Pattern ALWAYS = Pattern.compile(
             "(dev/holdpoint/(?!cli/|console/|mcp/)"

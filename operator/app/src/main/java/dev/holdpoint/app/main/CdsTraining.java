@@ -77,7 +77,9 @@ final class CdsTraining {
     static boolean runs(PrintStream nowhere) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("holdpoint-rehearsal");
         try {
-            return new RunCdsTraining(folder, nowhere).sound() && RoleCdsTraining.sound(folder);
+            return new RunCdsTraining(folder, nowhere).sound()
+                    && RoleCdsTraining.sound(folder)
+                    && ApplyCdsTraining.sound(folder);
         } finally {
             try (Stream<Path> all = Files.walk(folder)) {
                 for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {

@@ -71,7 +71,7 @@ public final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         RunPaths paths = new RunPaths(root);
-        if (kind != RunKind.APPLY && root.equals(Path.of("/"))) {
+        if (RunRehearsal.isWarmPod(kind, System.getenv())) {
             RunRehearsal.whenIdle(kind, paths);
         }
         return switch (as) {

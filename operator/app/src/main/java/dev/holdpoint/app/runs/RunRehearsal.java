@@ -8,6 +8,7 @@ import dev.holdpoint.ports.run.RunApi.Delivery;
 import dev.holdpoint.ports.run.RunApi.Receipt;
 import dev.holdpoint.ports.run.RunClient;
 import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
 import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.review.engine.TofuEngine;
 import dev.holdpoint.runner.ApplyGate;
@@ -27,7 +28,7 @@ import java.util.Optional;
 
 /**
  * Executes a run in this process, in a temporary folder, with a no-op engine and made-up input. A JVM spends most of its
- * first run on loading and linking code, so a pod that waits for its assignment does that meanwhile.
+ * first run on loading and linking code, so a pod of the warm pool does that meanwhile.
  */
 public final class RunRehearsal implements RunClient {
 
@@ -35,7 +36,7 @@ public final class RunRehearsal implements RunClient {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final byte[] PLAN = "a plan".getBytes(StandardCharsets.UTF_8);
 
-    /** A pod that was started for a round usually has its assignment by then, and no processor time to spare. */
+    /** A warm pod that is taken this soon has no processor time to spare. */
     private static final Duration IDLE = Duration.ofSeconds(3);
 
     private final RunPaths paths;
@@ -45,6 +46,11 @@ public final class RunRehearsal implements RunClient {
     public RunRehearsal(Path folder, PrintStream log) {
         this.paths = new RunPaths(folder);
         this.log = log;
+    }
+
+    /** Any other pod that waits does so on a busy node, or for a plan that needs the processors. */
+    static boolean isWarmPod(RunKind kind, Map<String, String> environment) {
+        return environment.getOrDefault("HOSTNAME", "").startsWith(kind.word() + RunLabels.WARM);
     }
 
     /** Returns at once. A failed rehearsal is logged, and costs the real run only time. */

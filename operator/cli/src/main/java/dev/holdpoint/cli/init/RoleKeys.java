@@ -32,7 +32,7 @@ public final class RoleKeys {
         this.states = states;
     }
 
-    static String signingKey(String role) {
+    public static String signingKey(String role) {
         try (TemporaryFolder folder = TemporaryFolder.create()) {
             Path file = folder.path().resolve(role);
             List<String> words =

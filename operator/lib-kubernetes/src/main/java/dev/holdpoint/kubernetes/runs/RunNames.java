@@ -4,6 +4,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.run.RunEndpoint;
 import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLabels;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -34,18 +35,19 @@ final class RunNames {
 
     /** @param number of this process, which its desk's key tells apart from any other */
     static String standby(RunKind kind, RunEndpoint desk, int number) {
-        return named(kind, String.join("/", "standby", kind.word(), desk.pin().hex(), Integer.toString(number)));
+        return named(
+                kind.word() + RunLabels.WARM,
+                String.join("/", "standby", kind.word(), desk.pin().hex(), Integer.toString(number)));
     }
 
     /** Derived from what the run is, so that starting it twice finds the first. */
     static String job(RunKind kind, String asker, String changeUid, int round, int attempt) {
         return named(
-                kind,
+                kind.word() + "-",
                 String.join("/", kind.word(), asker, changeUid, Integer.toString(round), Integer.toString(attempt)));
     }
 
-    private static String named(RunKind kind, String identity) {
-        return kind.word() + "-"
-                + Sha256.of(identity.getBytes(StandardCharsets.UTF_8)).shortName(NAME_LENGTH);
+    private static String named(String prefix, String identity) {
+        return prefix + Sha256.of(identity.getBytes(StandardCharsets.UTF_8)).shortName(NAME_LENGTH);
     }
 }

@@ -71,5 +71,8 @@ public final class RunLabels {
     /** Environment of an apply run's sidecar, from {@link #PLAN_DIGEST}. */
     public static final String PLAN_DIGEST_ENV = "HOLDPOINT_PLAN_DIGEST";
 
+    /** Follows the kind in the name of a warm pod. Each container knows that name as its {@code HOSTNAME}. */
+    public static final String WARM = "-warm-";
+
     private RunLabels() {}
 }

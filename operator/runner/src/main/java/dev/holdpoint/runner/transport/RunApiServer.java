@@ -11,15 +11,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.SecureRandom;
-import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
@@ -28,7 +23,6 @@ import javax.net.ssl.SSLParameters;
  * that its {@link RunEndpoint} is known, and serves afterwards.
  */
 public final class RunApiServer implements AutoCloseable {
-    private static final char[] IN_MEMORY_ONLY = "in memory only".toCharArray();
 
     /** The largest product, over a line of five megabits a second. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -66,7 +60,7 @@ public final class RunApiServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot listen on port " + port + " for runs", e);
         }
-        server.setHttpsConfigurator(new OnlyTls13(context(key)));
+        server.setHttpsConfigurator(new OnlyTls13(key.serverContext()));
         server.setExecutor(threads);
     }
 
@@ -88,21 +82,6 @@ public final class RunApiServer implements AutoCloseable {
         server.createContext(Wire.ASSIGNMENT_PATH, exchanges::assignment);
         server.createContext(Wire.DELIVERY_PATH, exchanges::delivery);
         server.start();
-    }
-
-    private static SSLContext context(EndpointKey key) {
-        try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            store.setKeyEntry("desk", key.privateKey(), IN_MEMORY_ONLY, new Certificate[] {key.certificate()});
-            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(store, IN_MEMORY_ONLY);
-            SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(keys.getKeyManagers(), null, new SecureRandom());
-            return context;
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("this Java cannot serve TLS 1.3", e);
-        }
     }
 
     private static final class OnlyTls13 extends HttpsConfigurator {
