@@ -66,6 +66,7 @@ abstract class OnBusyDay extends OnDayAuthors {
         dora = cloneAs("dora");
         oracle = new DayOracle(baseBranch());
         stacks.onClaim = this::claimed;
+        stacks.informerLag = Duration.ofSeconds(2);
     }
 
     /** Tags and clicks share the forge's clock, so that their times are in the order in which people acted. */

@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The Jobs of many changes at once. A Job waits until the test plays it. */
 final class PendingRuns implements Runs {
@@ -24,6 +26,7 @@ final class PendingRuns implements Runs {
     private final Map<Key, Observation> jobs = new ConcurrentHashMap<>();
     private final List<RunRequest> waiting = new ArrayList<>();
     private final Map<Key, String> pods = new HashMap<>();
+    private final Map<Key, String> changeNames = new HashMap<>();
 
     /** The creation time of Jobs.  */
     Instant created = Shop.NOW;
@@ -65,6 +68,21 @@ final class PendingRuns implements Runs {
                         unstarted,
                         Optional.empty(),
                         attempts));
+    }
+
+    PendingRuns copy() {
+        PendingRuns copy = new PendingRuns();
+        copy.jobs.putAll(jobs);
+        copy.waiting.addAll(waiting);
+        copy.pods.putAll(pods);
+        return copy;
+    }
+
+    Stream<String> changesThatDiffer(PendingRuns one, PendingRuns other) {
+        return changeNames.keySet().stream()
+                .filter(key -> !Objects.equals(one.jobs.get(key), other.jobs.get(key)))
+                .map(changeNames::get)
+                .sorted();
     }
 
     /** As in a cluster, the attempts of an earlier process do not count as failures. */
@@ -115,6 +133,7 @@ final class PendingRuns implements Runs {
     public void start(RunRequest run) {
         if (!jobs.containsKey(key(run)) || jobs.get(key(run)).attempt() < run.attempt()) {
             waiting.add(run);
+            changeNames.put(key(run), run.change().name);
             put(run, Optional.empty(), Optional.of(new Unstarted("")));
         }
     }

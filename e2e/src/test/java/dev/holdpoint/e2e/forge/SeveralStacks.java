@@ -25,7 +25,7 @@ import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.RunRequest;
 import dev.holdpoint.ports.run.SecretStore;
 import dev.holdpoint.reconcile.ChangeReconciler;
-import dev.holdpoint.reconcile.Lister;
+import dev.holdpoint.reconcile.DelayedLister;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.QueuedBatches;
@@ -84,6 +84,9 @@ final class SeveralStacks {
     /** Counts from the next {@link #restart}. */
     int concurrentPlans = Installation.USUAL_CONCURRENT_PLANS;
 
+    /** How late all informers are, from the next poll on. */
+    Duration informerLag = Duration.ZERO;
+
     /** The fetches and pushes of both roles, without those of apply pods. */
     final AtomicInteger conversations = new AtomicInteger();
 
@@ -96,6 +99,8 @@ final class SeveralStacks {
     private AttestorWiring attestor;
     private RoleQueues queues;
     private QueuedBatches batches;
+    private DelayedLister objects;
+    private DelayedRuns jobs;
 
     /** By change and round. Both roles render the same plan with the same engine. */
     private final Map<String, RunApi.Delivery> renders = new HashMap<>();
@@ -137,19 +142,22 @@ final class SeveralStacks {
                 git, world.shop.root(), Optional.of(world.shop.key("attestor").key()));
         Forge forge = hosted.forge(account);
         return new RoleDependencies(
-                world.kube.client(),
-                ports(any -> git, any -> ledger),
-                OperatorSignatures::good,
-                Duration.ofMinutes(1),
-                Runnable::run,
-                any -> forge,
-                Lister.uncached(world.kube.client()),
-                batches);
+                        world.kube.client(),
+                        ports(any -> git, any -> ledger),
+                        OperatorSignatures::good,
+                        Duration.ofMinutes(1),
+                        Runnable::run,
+                        any -> forge,
+                        objects)
+                .with(batches)
+                .withInformers(objects, jobs);
     }
 
     /** Starts operator and attestor anew, with nothing in memory. */
     void restart() {
         runs.rolesRestarted();
+        objects = new DelayedLister(world.kube.client(), world.ports().steady());
+        jobs = new DelayedRuns(runs, world.ports().steady());
         batches = new QueuedBatches(world.ports().steady());
         controller = new ControllerWiring(dependencies("operator"), world.shop.key("ada"), concurrentPlans);
         RoleDependencies parts = dependencies("attestor");
@@ -255,6 +263,9 @@ final class SeveralStacks {
     void poll() {
         world.now = world.now.plusSeconds(2);
         runs.created = ports.clock().instant();
+        objects.refresh(informerLag);
+        jobs.refresh(informerLag, queues::wake);
+        queues.lag = informerLag;
         controller.takeInPullRequests(Runnable::run);
         attestor.pollForges();
         queues.inform();
@@ -265,6 +276,15 @@ final class SeveralStacks {
         controller.tendPlanQueue();
         List.of(controller.reconciler(), attestor.reconciler(), controller.pullRequests())
                 .forEach(this::reconcile);
+    }
+
+    /** The informers show the cluster as it is now, and nothing later until {@link #informerLag} is set again. */
+    void freezeInformers() {
+        objects.refresh(Duration.ZERO);
+        jobs.refresh(Duration.ZERO, queues::wake);
+        queues.inform();
+        informerLag = Duration.ofDays(1);
+        queues.lag = informerLag;
     }
 
     /** The roles do not work while a pod is played, so that pod would wait in vain. */

@@ -11,7 +11,6 @@ import dev.holdpoint.core.flow.PlanQueue;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.BusyShop;
-import dev.holdpoint.reconcile.SeenVersions;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.StatusWriter;
 import java.nio.file.Path;
@@ -150,11 +149,7 @@ class QueuedChangesTest {
         roles.open("a");
         assertThat(world.runs.discarded).doesNotContain("all that stand by");
         InfrastructureChange change = world.changes().find("agents", "a").orElseThrow();
-        new StatusWriter(
-                        world.kube.client(),
-                        world.ports().clock(),
-                        (before, after) -> {},
-                        new SeenVersions(System::nanoTime))
+        new StatusWriter(world.kube.client(), world.ports().clock(), (before, after) -> {})
                 .report(
                         change,
                         new Hold("waits for a node", Actor.HOLDPOINT, WaitReason.RENDER_POD.cause()),

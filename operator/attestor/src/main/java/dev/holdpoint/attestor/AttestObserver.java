@@ -120,7 +120,8 @@ final class AttestObserver {
         boolean roundIsOver = stage.isEnd() || stage == FlowPhase.REJECTED;
         facts.granted = roundIsOver
                 ? ports.grants().any(context.uid())
-                : digest.map(d -> ports.grants().stands(new Grants.Grant(context.uid(), context.stack(), round, d)))
+                : digest.filter(any -> facts.order.isPresent() || stage != FlowPhase.AWAITING_APPROVAL)
+                        .map(d -> ports.grants().stands(new Grants.Grant(context.uid(), context.stack(), round, d)))
                         .orElse(false);
         facts.intent = facts.order.flatMap(o -> context.history().intent(context.stack(), o));
         if (stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.REJECTED) {

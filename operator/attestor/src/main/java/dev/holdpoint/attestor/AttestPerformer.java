@@ -52,7 +52,7 @@ final class AttestPerformer {
             case AttestStep.MarkApproved mark -> Outcome.status(s -> approve(s, seen, mark.order()));
             case AttestStep.MarkRejected mark -> Outcome.status(s -> s.phase = Phase.Rejected);
             case AttestStep.MarkReopened mark -> Outcome.status(s -> s.phase = Phase.AwaitingApproval);
-            case AttestStep.AwaitLine wait -> Outcome.DONE;
+
             case AttestStep.MarkOverruled mark -> Outcome.status(s -> s.phase = Phase.Planning);
             case AttestStep.Alarm alarm -> Outcome.alarm(alarm.what());
             case AttestStep.ConfirmRequeue confirm -> Outcome.status(s -> s.requeue = RequeueState.Confirmed);
@@ -80,7 +80,7 @@ final class AttestPerformer {
                                 context(seen).state(), seen.snapshot().order().orElseThrow());
                 yield Outcome.DONE;
             }
-            case AttestStep.Wait wait -> Outcome.DONE;
+            case AttestStep.Waiting wait -> Outcome.DONE;
         };
     }
 

@@ -4,8 +4,8 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GroupStatus;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.approval.Ballot;
-import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestFlow;
 import dev.holdpoint.core.flow.AttestSnapshot;
@@ -17,6 +17,7 @@ import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Look;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.RequeueIntervals;
@@ -34,6 +35,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /** The attestor's reconciler. It trusts nothing that the controller wrote, and neither plans nor applies. */
 final class AttestRole implements Role {
@@ -58,6 +60,33 @@ final class AttestRole implements Role {
     @Override
     public String name() {
         return RunRoles.ATTESTOR;
+    }
+
+    /** The ledger's writer observes afresh, and takes a step only if it is due then. */
+    @Override
+    public Look look(InfrastructureChange change) {
+        if (ledger.defers(change)) {
+            return Look.waits(RequeueIntervals.IDLE);
+        }
+        AttestorObservation seen = observer.observe(change);
+        if (seen.plan().isEmpty()
+                && seen.context().isPresent()
+                && change.getStatus().phase != Phase.Refused
+                && change.getStatus().plan != null) {
+            // The plan may be on its way to the informer, whose event wakes nobody.
+            return Look.AFRESH;
+        }
+        FlowDecision<AttestStep> decision = AttestFlow.decide(seen.snapshot());
+        if (decision.step() instanceof AttestStep.Append append && !ledger.foundNothingDue(change)) {
+            return Look.waits(ledger.submit(seen, append));
+        }
+        if (!(decision.step() instanceof AttestStep.Waiting step)) {
+            return Look.AFRESH;
+        }
+        Duration delay = again(seen, step, Outcome.DONE);
+        return ownsStatus(seen)
+                ? reporter.waits(change, hold(seen, decision, Outcome.DONE), edit(seen, decision, Outcome.DONE), delay)
+                : Look.waits(delay);
     }
 
     @Override
@@ -90,30 +119,49 @@ final class AttestRole implements Role {
             // Whoever speaks of the change: the status may belong to the role that the alarm is about.
             reporter.alarm(change, outcome.trouble().orElseThrow());
         }
-        AttestSnapshot now = seen.snapshot();
-        if (outcome.edit().isEmpty() && StatusOwner.of(now.stage(), now.apply()) != StatusOwner.ATTESTOR) {
+        if (outcome.edit().isEmpty() && !ownsStatus(seen)) {
             outcome.trouble().filter(trouble -> !outcome.isAlarm()).ifPresent(why -> cannotGoOn(change, why));
             return false;
         }
-        Hold hold = outcome.after(decision);
-        String message = hold.because()
-                + shortfall(seen)
-                + VoteReport.notKept(seen)
-                + RejectionReport.ofOtherRounds(seen)
-                + evaluation(seen);
-        Actor next = hold.next();
         AtomicBoolean moved = new AtomicBoolean();
-        reporter.report(change, new Hold(message, next, hold.cause()), status -> {
+        reporter.report(
+                change,
+                hold(seen, decision, outcome),
+                edit(seen, decision, outcome)
+                        .andThen(status -> moved.set(!place(change.getStatus()).equals(place(status)))));
+        return moved.get();
+    }
+
+    private static boolean ownsStatus(AttestorObservation seen) {
+        return StatusOwner.of(seen.snapshot().stage(), seen.snapshot().apply()) == StatusOwner.ATTESTOR;
+    }
+
+    private static Hold hold(AttestorObservation seen, FlowDecision<AttestStep> decision, Outcome outcome) {
+        Hold hold = outcome.after(decision);
+        return new Hold(
+                hold.because()
+                        + shortfall(seen)
+                        + VoteReport.notKept(seen)
+                        + RejectionReport.ofOtherRounds(seen)
+                        + evaluation(seen),
+                hold.next(),
+                hold.cause());
+    }
+
+    private Consumer<ChangeStatus> edit(AttestorObservation seen, FlowDecision<AttestStep> decision, Outcome outcome) {
+        return status -> {
             votes(status, seen);
-            List<Object> before = place(status);
-            line.write(status, seen, decision.step(), outcome, next);
+            line.write(
+                    status,
+                    seen,
+                    decision.step(),
+                    outcome,
+                    outcome.after(decision).next());
             performer.reportHolds(seen, status);
             status.group = group(seen, outcome).orElse(null);
             status.obstacle = decision.obstacle().map(Phases::obstacle).orElse(null);
             outcome.edit().ifPresent(edit -> edit.accept(status));
-            moved.set(!before.equals(place(status)));
-        });
-        return moved.get();
+        };
     }
 
     private static List<Object> place(ChangeStatus status) {

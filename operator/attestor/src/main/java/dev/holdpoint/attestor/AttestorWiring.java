@@ -27,7 +27,6 @@ import dev.holdpoint.reconcile.EventRecorder;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
-import dev.holdpoint.reconcile.SeenVersions;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
@@ -85,7 +84,7 @@ public final class AttestorWiring {
             Optional<CopyDependencies> copies,
             Optional<BackendDependencies> backends) {
         Ports ports = parts.ports();
-        Changes changes = new Changes(parts.client());
+        Changes changes = parts.newChanges();
         ChangeBranch branches =
                 new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.settings(), ports.rounds());
         RenderCache renders = new RenderCache();
@@ -106,8 +105,8 @@ public final class AttestorWiring {
                 stops);
         AttestObserver observer = new AttestObserver(ports, shared, reviews, changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
-        SeenVersions versions = new SeenVersions(System::nanoTime);
-        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, versions);
+
+        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, changes);
 
         List<ApplyHold> holds = new ArrayList<>();
         holds.add(new RejectionHold(changes, shared.judge(), reviews, ports.clock()));
@@ -157,8 +156,7 @@ public final class AttestorWiring {
                         changes,
                         this::wake,
                         0),
-                changes,
-                versions);
+                changes);
         this.desk = new AttestorRunApi(
                 ports.plans(),
                 new ChangeContextLoader(ports),

@@ -18,6 +18,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.ReadScope;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -125,7 +126,8 @@ final class BallotObserver {
                     && !(facts.ballot instanceof BallotView.Denied)) {
                 reading.ifPresent(ReviewReader.Reading::demandComplete);
             }
-            if (facts.derived instanceof PreviewCheck.Same) {
+            // A remembered round can get ledger entries later, so it must rest on a fresh read.
+            if (facts.derived instanceof PreviewCheck.Same && !ReadScope.isCached()) {
                 earlier.remember(count.poll());
             }
             votes = Optional.of(count);

@@ -11,12 +11,14 @@ import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.git.Ledger;
 import dev.holdpoint.ports.git.Repository;
+import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.ChangeBatches;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.MemoryBudget;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.ReadScope;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
@@ -42,8 +44,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Appends the entries of all changes that are ready in one push. A reconcile finds its step due on the role's snapshots. The writer then
- * reads Git and the forge anew, once for the batch, and takes a step only if it is still the same. So every order and every release rests
+ * Appends the entries of all changes that are ready in one push. A reconcile finds its step due on the role's caches. The writer then
+ * reads the cluster, Git and the forge anew, once for the batch, and takes a step only if it is still the same. So every order and every release rests
  * on a read that began after it became due.
  */
 final class LedgerWriter {
@@ -57,6 +59,8 @@ final class LedgerWriter {
     private final StepFailures pushFailures;
     private final ChangeBatches batches;
     private final Map<String, Due> due = new ConcurrentHashMap<>();
+
+    private final BoundedCache<Boolean> inVain = new BoundedCache<>();
 
     /** @param readAnew see {@link NewRead} */
     record Parts(
@@ -97,11 +101,18 @@ final class LedgerWriter {
         this.failures = new StepFailures(role);
         this.pushFailures = new StepFailures(role);
         this.batches = new ChangeBatches(
-                parts.role().batches(), parts.wake(), (ledger, outlines) -> Changes.listingOnce(() -> write(outlines)));
+                parts.role().batches(),
+                parts.wake(),
+                (ledger, outlines) -> ReadScope.afresh(() -> Changes.listingOnce(() -> write(outlines))));
     }
 
     boolean defers(InfrastructureChange change) {
         return batches.defers(change);
+    }
+
+    /** Whether the change's last batch had nothing to do for it. A stale cache must not start one batch after another. */
+    boolean foundNothingDue(InfrastructureChange change) {
+        return inVain.get(uid(change)).orElse(false);
     }
 
     Duration submit(AttestorObservation seen, AttestStep.Append step) {
@@ -150,6 +161,9 @@ final class LedgerWriter {
                 change.filter(it -> batch.stateOf(uid(it)).isPresent()).ifPresent(added::add);
             }
         }
+        delays.forEach((uid, delay) -> inVain.put(
+                uid,
+                delay.equals(RequeueIntervals.AT_ONCE) && batch.stateOf(uid).isEmpty()));
         push(batch, added, delays);
         due.keySet().removeAll(delays.keySet());
         return delays;

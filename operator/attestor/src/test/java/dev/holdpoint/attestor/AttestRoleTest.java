@@ -60,14 +60,14 @@ class AttestRoleTest {
         return new AttestRole(
                 new LedgerWriter.Parts(
                         new RoleDependencies(
-                                world.kube.client(),
-                                world.ports(),
-                                OperatorSignatures::good,
-                                Duration.ZERO,
-                                Runnable::run,
-                                Forges.NONE,
-                                Lister.uncached(world.kube.client()),
-                                (delay, task) -> workers.add(task)),
+                                        world.kube.client(),
+                                        world.ports(),
+                                        OperatorSignatures::good,
+                                        Duration.ZERO,
+                                        Runnable::run,
+                                        Forges.NONE,
+                                        Lister.uncached(world.kube.client()))
+                                .with((delay, task) -> workers.add(task)),
                         world.changes(),
                         Observers.withoutForge(world, null),
                         Observers.steps(world, List.of()),

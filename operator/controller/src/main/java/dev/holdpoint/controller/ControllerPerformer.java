@@ -139,8 +139,6 @@ final class ControllerPerformer {
                         seen.planning()
                                 .map(ControllerObservation.Planning::split)
                                 .orElse(ChangeSplitter.Observation.NONE));
-            case Step.FollowMembers follow ->
-                Outcome.status(seen.planning().orElseThrow().split().report());
             case Step.Unsplit unsplit -> {
                 splitter.unsplit(seen.planning().orElseThrow().split());
                 yield Outcome.status(s -> {
@@ -149,20 +147,22 @@ final class ControllerPerformer {
                 });
             }
             case Step.JoinQueue join -> Outcome.DONE;
-            case Step.AwaitTurn wait -> Outcome.DONE;
-            case Step.AwaitPermission wait -> Outcome.DONE;
-            case Step.AwaitPullRequest wait -> Outcome.DONE;
-            case Step.AwaitLine wait ->
-                context(seen).change().getStatus().outdatedSince != null
-                        ? Outcome.DONE
-                        : Outcome.status(s -> s.outdatedSince =
-                                clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-            case Step.AwaitGroup wait -> Outcome.DONE;
-            case Step.Wait wait -> {
+            case Step.Waiting wait -> {
                 seen.context().map(ChangeContext::change).ifPresent(next::makeRoomFor);
-                yield Outcome.DONE;
+                yield waiting(wait, seen, clock.instant());
             }
         };
+    }
+
+    /** The part of the status that goes with a wait. */
+    static Outcome waiting(Step.Waiting step, ControllerObservation seen, Instant now) {
+        if (step instanceof Step.FollowMembers) {
+            return Outcome.status(seen.planning().orElseThrow().split().report());
+        }
+        return step instanceof Step.AwaitLine && context(seen).change().getStatus().outdatedSince == null
+                ? Outcome.status(s ->
+                        s.outdatedSince = now.truncatedTo(ChronoUnit.SECONDS).toString())
+                : Outcome.DONE;
     }
 
     private Outcome withoutApprovals(Phase phase, ControllerObservation seen) {

@@ -20,6 +20,8 @@ import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeStep;
 import dev.holdpoint.reconcile.ChangeConditions;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Look;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.RequeueIntervals;
@@ -37,6 +39,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The controller's reconciler. It creates branches, plans, previews and merges. It cannot approve, take a lock or write
@@ -74,9 +77,29 @@ final class ControllerRole implements Role {
     }
 
     @Override
+    public Look look(InfrastructureChange change) {
+        if (CommonFactsObserver.phase(change) == FlowPhase.NEW || WarmPoolRefill.needsRoom(change)) {
+            return Look.AFRESH;
+        }
+        successions.note(change);
+        ControllerObservation seen = observer.observe(change);
+        FlowDecision<Step> decision = Flow.decide(seen.snapshot(), clock.instant());
+        if (!(decision.step() instanceof Step.Waiting step)) {
+            return Look.AFRESH;
+        }
+        Outcome outcome = ControllerPerformer.waiting(step, seen, clock.instant());
+        turns.observed(change, seen.snapshot());
+        turns.stepped(change, seen.snapshot(), step, outcome);
+        Duration delay = again(seen.snapshot(), step, outcome);
+        return edit(change, seen, decision, outcome)
+                .map(edit -> reporter.waits(change, outcome.after(decision), edit, delay))
+                .orElseGet(() -> Look.waits(delay));
+    }
+
+    @Override
     public Duration reconcile(InfrastructureChange change) {
         try {
-            return step(change);
+            return Changes.listingOnce(() -> step(change));
         } catch (RuntimeException e) {
             turns.failed(change);
             throw e;
@@ -91,7 +114,9 @@ final class ControllerRole implements Role {
         turns.observed(change, seen.snapshot());
         Outcome outcome = performer.perform(decision.step(), seen);
         turns.stepped(change, seen.snapshot(), decision.step(), outcome);
-        boolean written = report(change, seen, decision, outcome);
+        boolean written = edit(change, seen, decision, outcome)
+                .map(edit -> reporter.report(change, outcome.after(decision), edit))
+                .orElse(false);
         if (outcome.until().isPresent()) {
             return RequeueIntervals.until(outcome.until().get(), now);
         }
@@ -100,7 +125,8 @@ final class ControllerRole implements Role {
                 : again(seen.snapshot(), decision.step(), outcome);
     }
 
-    private boolean report(
+    /** Empty if the status is not the controller's to write. */
+    private Optional<Consumer<ChangeStatus>> edit(
             InfrastructureChange change, ControllerObservation seen, FlowDecision<Step> decision, Outcome outcome) {
         CommonFacts facts = seen.snapshot().change();
         ApplyRun apply =
@@ -108,9 +134,9 @@ final class ControllerRole implements Role {
         // The step after JoinQueue reports the place in the queue.
         if (decision.step() instanceof Step.JoinQueue
                 || (outcome.edit().isEmpty() && StatusOwner.of(facts.phase(), apply) != StatusOwner.CONTROLLER)) {
-            return false;
+            return Optional.empty();
         }
-        return reporter.report(change, outcome.after(decision), status -> {
+        return Optional.of(status -> {
             if (InlineBase.isUnrecorded(change) && !facts.phase().isEnd()) {
                 status.baseCommit = InlineBase.of(change).or(seen::baseHead).orElse(null);
             }

@@ -85,11 +85,11 @@ final class ControllerRunApi implements RunApi {
         if (pod.kind() == RunKind.RENDER) {
             // A render pod is started beside its plan pod.
             arrivals.await(pod.changeUid(), () -> wanted(pod).isEmpty() || planned(pod));
-            if (wanted(pod).isPresent() && !planned(pod)) {
-                throw new NotYet("the plan of this round is being made");
-            }
         }
         Optional<InfrastructureChange> change = wanted(pod);
+        if (pod.kind() == RunKind.RENDER && change.isPresent() && !planned(pod)) {
+            throw new NotYet("the plan of this round is being made");
+        }
         if (change.isEmpty()
                 || !(contextLoader.withLastFetch(change.get()) instanceof ChangeContextLoader.Found.Set(var context))) {
             return Optional.empty();

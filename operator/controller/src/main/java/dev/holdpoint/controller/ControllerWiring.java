@@ -9,7 +9,6 @@ import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.controller.pullrequest.PullRequestRole;
 import dev.holdpoint.controller.pullrequest.Revisions;
 import dev.holdpoint.controller.runs.RunDriver;
-import dev.holdpoint.controller.settings.RecentSettings;
 import dev.holdpoint.controller.settings.SettingsReporter;
 import dev.holdpoint.controller.unapplied.BaseBranchWatcher;
 import dev.holdpoint.controller.unapplied.UnappliedChanges;
@@ -23,7 +22,6 @@ import dev.holdpoint.reconcile.EventRecorder;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
-import dev.holdpoint.reconcile.SeenVersions;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
@@ -54,7 +52,7 @@ public final class ControllerWiring {
     private final ChangeReconciler reconciler;
     private final ChangeReconciler pullRequests;
     private final Consumer<Executor> intake;
-    private final Ports ports;
+
     private final RunApi desk;
     private final BaseBranchWatcher baseBranches;
     private final DriftDetector drift;
@@ -69,9 +67,8 @@ public final class ControllerWiring {
 
     public ControllerWiring(RoleDependencies parts, SshSigner operator, int concurrentPlans) {
         int starts = Math.max(FEWEST_STARTS, concurrentPlans);
-        RecentSettings recent = new RecentSettings(parts.ports().settings(), System::nanoTime);
-        this.ports = parts.ports().with(recent);
-        Changes changes = new Changes(parts.client());
+        Ports ports = parts.ports();
+        Changes changes = parts.newChanges();
         ChangeBranch branches =
                 new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.settings(), ports.rounds());
         RenderCache renders = new RenderCache();
@@ -92,8 +89,8 @@ public final class ControllerWiring {
         WarmPoolRefill next = new WarmPoolRefill(ports.runs(), ports.steady(), turns::hasSpareTurn);
         GroupMerges merges = new GroupMerges(new IntakeMerges(new IntakeEdits(), operator, ports.clock()), changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
-        SeenVersions versions = new SeenVersions(System::nanoTime);
-        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, versions);
+
+        StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, changes);
         UnappliedChanges unapplied = new UnappliedChanges(parts.client(), new ChangeContextLoader(parts.ports()));
         this.poller = new ForgePoller(
                 this::wakePullRequest,
@@ -101,7 +98,6 @@ public final class ControllerWiring {
                 Optional.of(new ForgeCheckpoints(parts.client(), "operator", ports.clock())));
         PullRequestRole pullRequestRole = new PullRequestRole(
                 parts,
-                ports,
                 operator,
                 poller,
                 unapplied,
@@ -134,16 +130,14 @@ public final class ControllerWiring {
                         changes,
                         this::wake,
                         starts),
-                changes,
-                versions);
+                changes);
         this.drift = new DriftDetector(parts, changes, rounds.memoryBudget());
         this.desk = drift.before(new ControllerRunApi(
                 ports, changes, branches, operator, new RunApiDependencies(renders, reports, this::wake)));
 
         this.baseBranches = new BaseBranchWatcher(parts.client(), parts.ports(), unapplied);
 
-        this.pullRequests = ChangeReconciler.following(
-                pullRequestRole, new Changes(parts.client()), new SeenVersions(System::nanoTime));
+        this.pullRequests = ChangeReconciler.following(pullRequestRole, changes.sharingCopies());
         this.intake = executor -> {
             poller.run();
             pullRequestRole.takeIn(executor);
@@ -173,7 +167,6 @@ public final class ControllerWiring {
                 // Last: nobody waits for it, and a Git server may be slow.
                 new Housekeeping.Task("left-refs", left::remove));
         this.settingsMoved = () -> {
-            recent.moved();
             settings.settingsMoved();
             next.settingsMoved();
             baseBranches.settingsMoved();
@@ -214,7 +207,7 @@ public final class ControllerWiring {
                 change.getMetadata().getNamespace(), change.getMetadata().getName());
     }
 
-    /** Drops what was cached of the settings. {@link #watch} calls it when they change. */
+    /** Tells the periodic tasks that the settings have changed. {@link #watch} calls it. */
     public void settingsMoved() {
         settingsMoved.run();
     }
@@ -232,11 +225,6 @@ public final class ControllerWiring {
     /** Checks stacks for drift. {@link #watch} runs it after each poll. */
     public DriftDetector drift() {
         return drift;
-    }
-
-    /** With the settings as the controller caches them. */
-    public Ports ports() {
-        return ports;
     }
 
     /** What this role's run pods talk to. */

@@ -56,7 +56,7 @@ final class PlanningObserver {
         this.changes = changes;
         this.splits = splits;
         this.elsewhere = new HeldElsewhere(ports);
-        this.waiting = new WaitingRenders(ports.runs(), System::nanoTime);
+        this.waiting = new WaitingRenders(ports.runs());
     }
 
     ControllerObservation preparing(Round round) {

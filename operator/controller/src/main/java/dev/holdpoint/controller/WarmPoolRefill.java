@@ -67,12 +67,16 @@ final class WarmPoolRefill {
 
     /** Empties the pool if the change's render pod has no node. The pod may be the attestor's, which cannot end the operator's runs. */
     void makeRoomFor(InfrastructureChange change) {
-        if (ChangeProgress.of(change).reason() == WaitReason.RENDER_POD) {
+        if (needsRoom(change)) {
             synchronized (this) {
                 wishes.clear();
             }
             runs.dismiss();
         }
+    }
+
+    static boolean needsRoom(InfrastructureChange change) {
+        return ChangeProgress.of(change).reason() == WaitReason.RENDER_POD;
     }
 
     /** Settings are other ones now: what stands by for those before holds accounts that may have been withdrawn. */

@@ -6,7 +6,6 @@ import dev.holdpoint.core.flow.Flow;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.reconcile.runs.ScriptedRuns;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,14 +20,10 @@ import org.junit.jupiter.api.Test;
 class WaitingRendersTest {
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
     private static final int CHANGES = 50;
-    private static final long SECOND = 1_000_000_000;
 
     private final ScriptedRuns runs = new ScriptedRuns();
 
-    /** Nanoseconds. */
-    private long now;
-
-    private final WaitingRenders waiting = new WaitingRenders(runs, () -> now);
+    private final WaitingRenders waiting = new WaitingRenders(runs);
 
     private static String uid(int change) {
         return "uid-" + change;
@@ -70,31 +65,9 @@ class WaitingRendersTest {
         runs.others.put(RunKind.PLAN, List.of(run(1, NOON.plusSeconds(1))));
         assertThat(waiting.before(uid(0), plan(NOON))).isZero();
         assertThat(waiting.before(uid(1), plan(NOON.plusSeconds(1)))).isZero();
-        now += SECOND;
+
         runs.others.put(RunKind.PLAN, List.of(run(0, NOON), run(1, NOON.plusSeconds(1))));
         assertThat(waiting.before(uid(1), plan(NOON.plusSeconds(1)))).isOne();
-    }
-
-    @Test
-    void changes_that_look_within_a_second_share_what_they_see() {
-        runs.others.put(RunKind.PLAN, List.of(run(0, NOON), run(1, NOON)));
-        assertThat(waiting.before(uid(0), plan(NOON))).isOne();
-
-        runs.others.put(RunKind.RENDER, List.of(run(2, NOON)));
-        now += SECOND - 1;
-        assertThat(waiting.before(uid(1), plan(NOON))).isOne();
-        now += 1;
-        assertThat(waiting.before(uid(1), plan(NOON))).isEqualTo(2);
-    }
-
-    /** What was seen before its own plan run was there lacks those that came with it. */
-    @Test
-    void a_change_whose_plan_run_is_younger_than_the_look_has_its_own() {
-        runs.others.put(RunKind.PLAN, List.of(run(0, NOON)));
-        assertThat(waiting.before(uid(0), plan(NOON))).isZero();
-
-        runs.others.put(RunKind.PLAN, List.of(run(0, NOON), run(1, NOON), run(2, NOON)));
-        assertThat(waiting.before(uid(2), plan(NOON))).isEqualTo(2);
     }
 
     /** Fifty slow plans; passes read in any order and start what they decided on some time later. */
@@ -109,7 +82,7 @@ class WaitingRendersTest {
         Instant time = NOON;
         for (int event = 0; event < 400; event++) {
             time = time.plusSeconds(chance.nextInt(6) / 5);
-            now = Duration.between(NOON, time).toNanos() + event;
+
             if (plans.size() < CHANGES && chance.nextBoolean()) {
                 plans.add(run(plans.size(), time));
             } else if (!decided.isEmpty() && chance.nextInt(4) == 0) {

@@ -33,7 +33,7 @@ public final class OutlineLists implements Interceptor {
 
     private final TokenFilter list;
 
-    /** @param fields the dotted paths that are kept of each change */
+    /** @param fields the dotted paths that are kept of each change; the last name may be a label such as {@code example.com/name} */
     public OutlineLists(List<String> fields) {
         TokenFilter item = Fields.of(fields);
         this.list = new TokenFilter() {
@@ -78,7 +78,7 @@ public final class OutlineLists implements Interceptor {
         static Fields of(List<String> paths) {
             Fields root = new Fields();
             for (String path : paths) {
-                List<String> names = List.of(path.split("[.]", -1));
+                List<String> names = List.of(path.split("[.](?![^.]*/)", -1));
                 Fields parent = root;
                 for (String name : names.subList(0, names.size() - 1)) {
                     parent = (Fields) parent.kept.computeIfAbsent(name, any -> new Fields());

@@ -42,4 +42,9 @@ final class Backoff {
         last.remove(change);
         lagging.remove(change);
     }
+
+    /** Whether the change's last attempt failed. */
+    boolean has(String change) {
+        return last.containsKey(change) || lagging.containsKey(change);
+    }
 }

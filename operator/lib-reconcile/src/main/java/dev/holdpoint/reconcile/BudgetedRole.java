@@ -11,6 +11,15 @@ public record BudgetedRole(Role role, MemoryBudget memoryBudget) implements Role
     }
 
     @Override
+    public Look look(InfrastructureChange change) {
+        try {
+            return role.look(change);
+        } finally {
+            memoryBudget.leave();
+        }
+    }
+
+    @Override
     public Duration reconcile(InfrastructureChange change) {
         try {
             return role.reconcile(change);

@@ -26,9 +26,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Connects a {@link Role} to the operator SDK. A reconcile takes steps until one must wait.
+ * Connects a {@link Role} to the operator SDK. A reconcile takes steps until one must wait. Each step begins with a {@link Look} at the
+ * caches, and reads the API server only if there is more to do than to wait.
  *
  * <p> An expected failure is written to the change's status and becomes a requeue. The SDK retries any other
  * exception, with no limit on the attempts.
@@ -39,6 +42,8 @@ import java.util.stream.Stream;
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 10, timeUnit = TimeUnit.MINUTES))
 @GradualRetry(maxAttempts = -1, initialInterval = 3_000, intervalMultiplier = 2, maxInterval = 300_000)
 public final class ChangeReconciler implements Reconciler<InfrastructureChange> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeReconciler.class);
 
     /** More than a round has between two waits. After so many, the changes that wait for a thread have their turn. */
     private static final int MAX_STEPS = 16;
@@ -53,31 +58,25 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
     private final EndedChanges atRest = new EndedChanges(Clock.systemUTC());
     private final Set<ResourceID> woken = ConcurrentHashMap.newKeySet();
     private final RunningTasks running = new RunningTasks(System::nanoTime);
-    private final SeenVersions versions;
+
     private final StepFailures failures;
     private volatile Supplier<Stream<InfrastructureChange>> known = Stream::empty;
     private volatile Predicate<ResourceID> cached = any -> true;
 
     public ChangeReconciler(Role role, Changes changes) {
-        this(role, changes, new SeenVersions(System::nanoTime));
+        this(role, changes, false);
     }
 
-    /** @param versions shared with the role's {@link StatusWriter} */
-    public ChangeReconciler(Role role, Changes changes, SeenVersions versions) {
-        this(role, changes, versions, false);
-    }
-
-    private ChangeReconciler(Role role, Changes changes, SeenVersions versions, boolean following) {
+    private ChangeReconciler(Role role, Changes changes, boolean following) {
         this.following = following;
-        this.versions = versions;
         this.role = role;
         this.failures = new StepFailures(role);
         this.changes = changes;
     }
 
     /** For a role whose work begins after the operator's. It reads a new change only once that has its turn, or is a few seconds old. */
-    public static ChangeReconciler following(Role role, Changes changes, SeenVersions versions) {
-        return new ChangeReconciler(role, changes, versions, true);
+    public static ChangeReconciler following(Role role, Changes changes) {
+        return new ChangeReconciler(role, changes, true);
     }
 
     @Override
@@ -139,20 +138,17 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
         if (following && isNewInLine(cached)) {
             return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(ARRIVAL);
         }
-        Optional<Duration> waiting = versions.remainingWait(cached).filter(any -> !wasWoken);
-        if (waiting.isPresent()) {
-            return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(waiting.get());
-        }
         String task = "the reconcile of " + StepFailures.nameOf(cached);
         running.begin(task);
         try {
-            Duration again = step(cached);
-            for (int steps = 1; steps < MAX_STEPS && again.equals(RequeueIntervals.AT_ONCE); steps++) {
-                running.begin(task);
-                again = step(cached);
-            }
-            versions.waits(cached, again);
-            return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(again);
+            return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(ReadScope.afresh(() -> {
+                Duration again = next(cached);
+                for (int steps = 1; steps < MAX_STEPS && again.equals(RequeueIntervals.AT_ONCE); steps++) {
+                    running.begin(task);
+                    again = next(cached);
+                }
+                return again;
+            }));
         } finally {
             running.end(task);
         }
@@ -170,11 +166,39 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
 
     /** Reads the change, takes its next step, and returns the delay until the one after that. */
     public Duration step(InfrastructureChange cached) {
+        return ReadScope.afresh(() -> next(cached));
+    }
+
+    private Duration next(InfrastructureChange cached) {
+        boolean wasOver = atRest.has(cached);
         // If this attempt fails, the next one must not be skipped.
         atRest.saw(cached, RequeueIntervals.AGAIN);
+        // No wake follows once a change is over, so only the API server's facts may say that first.
+        Optional<Duration> wait = changes.keepsCopies() && !failures.isBackingOff(cached)
+                ? look(cached).filter(delay -> wasOver || !delay.equals(RequeueIntervals.OVER))
+                : Optional.empty();
+        wait.ifPresent(delay -> atRest.saw(cached, delay));
+        return wait.orElseGet(() -> afresh(cached));
+    }
+
+    /** Empty unless the change only waits. A failure is left to the fresh read, which reports it if it is real. */
+    private Optional<Duration> look(InfrastructureChange cached) {
+        try {
+            if (ReadScope.cached(() -> changes.whole(cached).map(role::look).orElse(Look.AFRESH))
+                    instanceof Look.Waits(var delay, var rewording)) {
+                rewording.ifPresent(StatusWriter.Rewording::write);
+                return Optional.of(delay);
+            }
+        } catch (RuntimeException | StackOverflowError e) {
+            LOG.debug("role={} change={} is read afresh", role.name(), StepFailures.nameOf(cached), e);
+        }
+        return Optional.empty();
+    }
+
+    private Duration afresh(InfrastructureChange cached) {
         Optional<InfrastructureChange> change;
         try {
-            // The cache may lag behind our own last write; a decision on it would only lose the race.
+
             change = changes.find(
                     cached.getMetadata().getNamespace(), cached.getMetadata().getName());
         } catch (KubernetesClientException e) {
@@ -185,7 +209,7 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
             // The SDK drops the delay with the deleted change.
             return RequeueIntervals.IDLE;
         }
-        versions.saw(change.get());
+
         Duration again = failures.guard(change.get(), () -> role.reconcile(change.get()));
         atRest.saw(change.get(), again);
         return again;

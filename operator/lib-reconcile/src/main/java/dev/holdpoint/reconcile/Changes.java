@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads changes from the API server. Their contents are never cached. */
+/** Reads changes from the API server. In a cached {@link ReadScope}, those of a stack or a pull request come from {@link ChangeCopies}. */
 public final class Changes {
     private static final int MAX_CACHED = 1000;
     private static final ThreadLocal<Map<List<String>, List<InfrastructureChange>>> LISTED = new ThreadLocal<>();
@@ -37,8 +38,42 @@ public final class Changes {
 
     private final Map<String, InfrastructureChange> unstored = new ConcurrentHashMap<>();
 
+    private final Optional<ChangeCopies> copies;
+
     public Changes(KubernetesClient client) {
+        this(client, Optional.empty());
+    }
+
+    Changes(KubernetesClient client, Optional<ChangeCopies> copies) {
         this.client = client;
+        this.copies = copies;
+    }
+
+    /** A reader for a second informer of the same role. */
+    public Changes sharingCopies() {
+        return new Changes(client, copies);
+    }
+
+    /** Replaces the status of exactly this resource version. */
+    public void updateStatus(InfrastructureChange change) {
+        ReadScope.requireFresh();
+        place(client.resource(change).updateStatus());
+    }
+
+    boolean keepsCopies() {
+        return copies.isPresent();
+    }
+
+    /** The whole change of an outline. In a cached scope it may be as old as the outline. */
+    Optional<InfrastructureChange> whole(InfrastructureChange outline) {
+        return copy(outline)
+                .or(() -> find(
+                        outline.getMetadata().getNamespace(),
+                        outline.getMetadata().getName()));
+    }
+
+    private Optional<InfrastructureChange> copy(InfrastructureChange outline) {
+        return copies.filter(any -> ReadScope.isCached()).flatMap(it -> it.of(outline));
     }
 
     /**
@@ -70,10 +105,7 @@ public final class Changes {
         index.ifPresentOrElse(
                 outlines -> outlines.get()
                         .filter(open)
-                        .flatMap(it -> find(
-                                it.getMetadata().getNamespace(),
-                                it.getMetadata().getName())
-                                .stream())
+                        .flatMap(it -> whole(it).stream())
                         .filter(open)
                         .forEach(look),
                 () -> each(change -> {
@@ -126,7 +158,19 @@ public final class Changes {
     }
 
     public List<InfrastructureChange> labelled(String namespace, String label, String value) {
-        return Objects.requireNonNullElseGet(LISTED.get(), HashMap<List<String>, List<InfrastructureChange>>::new)
+        List<Optional<InfrastructureChange>> cached = (ReadScope.isCached()
+                        ? outlines()
+                        : Stream.<InfrastructureChange>empty())
+                .filter(it -> value.equals(it.getMetadata().getLabels().get(label))
+                        && namespace.equals(it.getMetadata().getNamespace()))
+                .sorted(Comparator.comparing(it -> it.getMetadata().getName()))
+                .map(this::copy)
+                .toList();
+        if (!cached.isEmpty() && cached.stream().allMatch(Optional::isPresent)) {
+            return cached.stream().map(Optional::orElseThrow).toList();
+        }
+        List<InfrastructureChange> listed = Objects.requireNonNullElseGet(
+                        LISTED.get(), HashMap<List<String>, List<InfrastructureChange>>::new)
                 .computeIfAbsent(
                         List.of(namespace, label, value),
                         any -> client.resources(InfrastructureChange.class)
@@ -134,6 +178,8 @@ public final class Changes {
                                 .withLabel(label, value)
                                 .list()
                                 .getItems());
+        listed.forEach(this::place);
+        return listed;
     }
 
     /** Runs steps that create no change, and lists the changes of each pull request only once for them. */
@@ -187,5 +233,10 @@ public final class Changes {
 
     private void place(InfrastructureChange change) {
         places.put(change.getMetadata().getUid(), ResourceID.fromResource(change));
+        keep(change);
+    }
+
+    void keep(InfrastructureChange change) {
+        copies.ifPresent(it -> it.keep(change));
     }
 }

@@ -1,8 +1,8 @@
 package dev.holdpoint.reconcile;
 
-import dev.holdpoint.api.StackState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
+import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads settings objects and StackStates for periodic tasks. The answer may come from an informer, so it may be slightly old and
- * must not be modified. A decision must read from the API server instead.
+ * Reads settings objects and StackStates for periodic tasks, and plans too for a {@link Look}. The answer may come from an informer, so it may be slightly old and
+ * must not be modified. A step must read from the API server instead.
  */
 public interface Lister {
-    /** Namespace of all StackStates. */
+    /** Namespace of all StackStates and plans. */
     String STATES = "holdpoint-state";
 
     /** All objects of a kind, ordered by name. */
@@ -41,6 +41,8 @@ public interface Lister {
     /** Where the objects of a kind are. */
     static <T extends HasMetadata> NonNamespaceOperation<T, KubernetesResourceList<T>, Resource<T>> resources(
             KubernetesClient client, Class<T> kind) {
-        return kind.equals(StackState.class) ? client.resources(kind).inNamespace(STATES) : client.resources(kind);
+        return Namespaced.class.isAssignableFrom(kind)
+                ? client.resources(kind).inNamespace(STATES)
+                : client.resources(kind);
     }
 }

@@ -14,6 +14,8 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.javaoperatorsdk.operator.processing.event.source.informer.TransformingItemStore;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -23,8 +25,12 @@ import java.util.stream.Stream;
  */
 public final class PrunedItemStore extends TransformingItemStore<InfrastructureChange> {
 
+    /** The only label that is kept. */
+    public static final String GROUP_LABEL = "holdpoint.dev/pull-request";
+
     /** All that {@link #of} reads. An informer's list drops the rest before it is parsed. */
     public static final List<String> FIELDS = List.of(
+            "metadata.labels." + GROUP_LABEL,
             "apiVersion",
             "kind",
             "metadata.namespace",
@@ -55,7 +61,17 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
         super(PrunedItemStore::of);
     }
 
-    /** Labels and annotations go as well: an agent may fill them as it may fill its edits. */
+    /** Also offers each change that a watch delivers to the role's {@link ChangeCopies}. A pruned list's changes have no title. */
+    public PrunedItemStore(Changes changes) {
+        super(change -> {
+            if (change.getSpec().title != null) {
+                changes.keep(change);
+            }
+            return of(change);
+        });
+    }
+
+    /** Other labels and annotations go as well: an agent may fill them as it may fill its edits. */
     public static InfrastructureChange of(InfrastructureChange change) {
         ObjectMeta whole = change.getMetadata();
         InfrastructureChange outline = new InfrastructureChange();
@@ -68,6 +84,8 @@ public final class PrunedItemStore extends TransformingItemStore<InfrastructureC
                 .withCreationTimestamp(whole.getCreationTimestamp())
                 .withDeletionTimestamp(whole.getDeletionTimestamp())
                 .build());
+        Optional.ofNullable(whole.getLabels().get(GROUP_LABEL))
+                .ifPresent(it -> outline.getMetadata().setLabels(Map.of(GROUP_LABEL, it)));
         outline.setSpec(of(change.getSpec()));
         if (change.getStatus() != null) {
             outline.setStatus(of(change.getStatus()));

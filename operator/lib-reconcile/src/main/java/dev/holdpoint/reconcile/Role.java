@@ -11,8 +11,13 @@ public interface Role {
     /** The word in logs. */
     String name();
 
+    /** Decides on cached facts whether the change only waits. It performs no step. */
+    default Look look(InfrastructureChange change) {
+        return Look.AFRESH;
+    }
+
     /**
-     * One pass.
+     * One step, on the API server's facts.
      *
      * @param change as it is now
      * @return when to look again, if nothing wakes it before

@@ -1,8 +1,10 @@
 package dev.holdpoint.reconcile;
 
 import dev.holdpoint.ports.forge.Forges;
+import dev.holdpoint.ports.run.RunLookup;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
@@ -11,6 +13,7 @@ import java.util.concurrent.Executor;
  * @param watchInterval how often Git is polled
  * @param beside runs background tasks that no reconcile waits for, one at a time
  * @param lister what periodic tasks read settings and states from
+ * @param informed whether reconciles take a {@link Look} before they read the API server
  */
 public record RoleDependencies(
         KubernetesClient client,
@@ -20,8 +23,9 @@ public record RoleDependencies(
         Executor beside,
         Forges forges,
         Lister lister,
-        BatchRunner batches) {
-    /** For a process that has no threads for batches. */
+        BatchRunner batches,
+        boolean informed) {
+    /** For a process that has no threads for batches, and no informers. */
     public RoleDependencies(
             KubernetesClient client,
             Ports ports,
@@ -30,20 +34,38 @@ public record RoleDependencies(
             Executor beside,
             Forges forges,
             Lister lister) {
-        this(client, ports, signatures, watchInterval, beside, forges, lister, BatchRunner.INLINE);
+        this(client, ports, signatures, watchInterval, beside, forges, lister, BatchRunner.INLINE, false);
     }
 
     public RoleDependencies with(BatchRunner runner) {
-        return new RoleDependencies(client, ports, signatures, watchInterval, beside, forges, lister, runner);
+        return new RoleDependencies(client, ports, signatures, watchInterval, beside, forges, lister, runner, informed);
     }
 
     /** The same parts with these forges. */
     public RoleDependencies with(Forges others) {
-        return new RoleDependencies(client, ports, signatures, watchInterval, beside, others, lister, batches);
+        return new RoleDependencies(
+                client, ports, signatures, watchInterval, beside, others, lister, batches, informed);
     }
 
-    /** The same parts with this source for periodic tasks. */
-    public RoleDependencies with(Lister cache) {
-        return new RoleDependencies(client, ports, signatures, watchInterval, beside, forges, cache, batches);
+    /** The same parts for a role that waits on these informers. */
+    public RoleDependencies withInformers(Lister objects, RunLookup runs) {
+        return new RoleDependencies(
+                client,
+                ScopedPorts.of(ports, client, objects, runs),
+                signatures,
+                watchInterval,
+                beside,
+                forges,
+                objects,
+                batches,
+                true);
+    }
+
+    /** A new reader for the role's changes. */
+    public Changes newChanges() {
+        return new Changes(
+                client,
+                Optional.of(new ChangeCopies(client.getKubernetesSerialization()))
+                        .filter(any -> informed));
     }
 }

@@ -16,10 +16,13 @@ import dev.holdpoint.review.text.WaitStatuses;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,26 +34,25 @@ public final class StatusWriter {
     private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);
     private static final int MAX_MESSAGE = 2000;
 
-    private final KubernetesClient client;
     private final KubernetesSerialization json;
     private final Clock clock;
     private final BiConsumer<InfrastructureChange, ChangeStatus> announce;
     private final Alarms alarms;
-    private final SeenVersions versions;
+    private final Changes changes;
 
     /** @param announce is told what was before and what was written */
     public StatusWriter(KubernetesClient client, Clock clock, BiConsumer<InfrastructureChange, ChangeStatus> announce) {
-        this(client, clock, announce, new SeenVersions(System::nanoTime));
+        this(client, clock, announce, new Changes(client));
     }
 
-    /** @param versions is told each version that {@link #report} writes */
+    /** @param changes keeps what is written */
     public StatusWriter(
             KubernetesClient client,
             Clock clock,
             BiConsumer<InfrastructureChange, ChangeStatus> announce,
-            SeenVersions versions) {
-        this.versions = versions;
-        this.client = client;
+            Changes changes) {
+        this.changes = changes;
+
         this.json = client.getKubernetesSerialization();
         this.clock = clock;
         this.announce = announce;
@@ -81,7 +83,7 @@ public final class StatusWriter {
     public void amend(InfrastructureChange seen, Consumer<ChangeStatus> edit) {
         InfrastructureChange copy = json.clone(seen);
         edit.accept(copy.getStatus());
-        client.resource(copy).updateStatus();
+        changes.updateStatus(copy);
         Telemetry.get().statusWritten(seen, copy.getStatus(), clock.instant());
     }
 
@@ -101,7 +103,47 @@ public final class StatusWriter {
 
     /** Writes the status if the edit changes it. Returns true when something was written. */
     public boolean report(InfrastructureChange seen, Hold hold, Consumer<ChangeStatus> edit) {
+        Optional<InfrastructureChange> edited = edited(seen, hold, edit);
+        edited.ifPresent(copy -> write(seen, copy));
+        return edited.isPresent();
+    }
 
+    /** An update that changes only the words and the timings of Holdpoint's own progress. Cached facts can lead to no other write. */
+    public final class Rewording {
+        private final InfrastructureChange seen;
+        private final InfrastructureChange copy;
+
+        private Rewording(InfrastructureChange seen, InfrastructureChange copy) {
+            this.seen = seen;
+            this.copy = copy;
+        }
+
+        void write() {
+            StatusWriter.this.write(seen, copy);
+        }
+    }
+
+    /** The counterpart of {@link #report} for cached facts. It asks for a fresh read if the edit is more than a {@link Rewording}. */
+    public Look waits(InfrastructureChange seen, Hold hold, Consumer<ChangeStatus> edit, Duration delay) {
+        Optional<InfrastructureChange> edited = edited(seen, hold, edit);
+        return edited.filter(copy -> !Actor.HOLDPOINT.word().equals(copy.getStatus().nextActor)
+                                || !withoutWords(copy).equals(withoutWords(seen)))
+                        .isPresent()
+                ? Look.AFRESH
+                : new Look.Waits(delay, edited.map(copy -> new Rewording(seen, copy)));
+    }
+
+    private String withoutWords(InfrastructureChange change) {
+        ChangeStatus status = json.clone(change.getStatus());
+        status.message = null;
+        status.waiting = null;
+        status.timings = null;
+        Stream.ofNullable(status.conditions).flatMap(List::stream).forEach(it -> it.setMessage(null));
+        return json.asJson(status);
+    }
+
+    /** Empty if the status stays as it is. */
+    private Optional<InfrastructureChange> edited(InfrastructureChange seen, Hold hold, Consumer<ChangeStatus> edit) {
         String message = hold.because();
         InfrastructureChange copy = json.clone(seen);
         ChangeStatus status = copy.getStatus() == null ? new ChangeStatus() : copy.getStatus();
@@ -135,10 +177,12 @@ public final class StatusWriter {
         if (status.phase != null) {
             ChangeConditions.set(status, next, seen.getMetadata().getGeneration(), clock.instant());
         }
-        if (json.asJson(copy.getStatus()).equals(json.asJson(seen.getStatus()))) {
-            return false;
-        }
-        versions.saw(client.resource(copy).updateStatus());
+        return Optional.of(copy).filter(any -> !json.asJson(status).equals(json.asJson(seen.getStatus())));
+    }
+
+    private void write(InfrastructureChange seen, InfrastructureChange copy) {
+        ChangeStatus status = copy.getStatus();
+        changes.updateStatus(copy);
         Telemetry.get().statusWritten(seen, status, clock.instant());
         announce.accept(seen, status);
         LOG.info(
@@ -150,7 +194,6 @@ public final class StatusWriter {
                 status.nextActor,
                 // An agent's reason to withdraw stands in it: a new line would begin another entry.
                 status.message.replaceAll("\\p{Cntrl}+", " "));
-        return true;
     }
 
     /** Adds the pull request of the change that goes first. */
@@ -164,10 +207,7 @@ public final class StatusWriter {
 
     private Optional<String> pullRequestOf(String change) {
         return ChangeId.parse(change)
-                .map(id -> client.resources(InfrastructureChange.class)
-                        .inNamespace(id.namespace())
-                        .withName(id.name())
-                        .get())
+                .flatMap(id -> changes.find(id.namespace(), id.name()))
                 .map(InfrastructureChange::getStatus)
                 .map(status -> status.pullRequest)
                 .map(pull -> pull.url);

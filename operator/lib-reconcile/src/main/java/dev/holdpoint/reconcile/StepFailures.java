@@ -43,6 +43,10 @@ public final class StepFailures {
         return patience.after(nameOf(change));
     }
 
+    boolean isBackingOff(InfrastructureChange change) {
+        return patience.has(nameOf(change));
+    }
+
     void forget(InfrastructureChange change) {
         patience.reset(nameOf(change));
     }

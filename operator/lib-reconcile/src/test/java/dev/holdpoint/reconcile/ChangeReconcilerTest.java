@@ -21,7 +21,6 @@ import io.javaoperatorsdk.operator.Operator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,8 +110,7 @@ class ChangeReconcilerTest {
         List<String> reads = new ArrayList<>();
         kube.whenAsked(reads::add);
 
-        Optional<Duration> delay = delayOf(ChangeReconciler.following(
-                role(() -> {}), new Changes(kube.client()), new SeenVersions(System::nanoTime)));
+        Optional<Duration> delay = delayOf(ChangeReconciler.following(role(() -> {}), new Changes(kube.client())));
 
         assertThat(reads).hasSize(read ? 1 : 0);
         assertThat(delay).hasValue(read ? RequeueIntervals.IDLE : Duration.ofSeconds(10));
@@ -242,8 +240,7 @@ class ChangeReconcilerTest {
                         told.add(why);
                     }
                 },
-                new Changes(kube.client()),
-                new SeenVersions(() -> 0));
+                new Changes(kube.client()));
     }
 
     @Test
@@ -254,25 +251,6 @@ class ChangeReconcilerTest {
         assertThat(scripted(steps::removeFirst).reconcile(change, null).getScheduleDelay())
                 .hasValue(RequeueIntervals.RUNNING.toMillis());
         assertThat(steps).containsExactly(RequeueIntervals.IDLE);
-    }
-
-    @Test
-    void the_event_of_a_version_that_was_seen_starts_no_step_but_a_wake_and_an_update_do() {
-        List<Duration> steps = new ArrayList<>(Collections.nCopies(3, RequeueIntervals.RUNNING));
-        ChangeReconciler reconciler = scripted(steps::removeFirst);
-        InfrastructureChange stored = kube.client().resource(change).get();
-
-        reconciler.reconcile(stored, null);
-        reconciler.reconcile(stored, null);
-        assertThat(steps).hasSize(2);
-
-        reconciler.wake("agents", "more-memory");
-        reconciler.reconcile(stored, null);
-        assertThat(steps).hasSize(1);
-
-        stored.getSpec().title = "Another";
-        reconciler.reconcile(kube.client().resource(stored).update(), null);
-        assertThat(steps).isEmpty();
     }
 
     @Test

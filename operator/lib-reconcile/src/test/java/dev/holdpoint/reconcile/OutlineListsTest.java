@@ -48,6 +48,7 @@ class OutlineListsTest {
                  "spec": {"stacks": ["shop"], "requester": "zoë", "source": %s}, "status": %s}""".formatted(name, source, status), InfrastructureChange.class);
         change.getSpec().reasoning = "ü".repeat(100_000);
         change.getMetadata().setAnnotations(Map.of("notes", "x".repeat(100_000)));
+        change.getMetadata().setLabels(Map.of(PrunedItemStore.GROUP_LABEL, "7", "notes", "x".repeat(1000)));
         if (change.getStatus() != null && change.getStatus().phase == Phase.Applied) {
             ChangeConditions.recorded(change.getStatus(), 1L, Instant.EPOCH);
         }

@@ -42,10 +42,6 @@ public final class AttestorCommand extends RoleCommand {
                 Optional.of(RoleCopyStores.dependencies(parts.client(), files, credentials, signer)),
                 Optional.of(new BackendDependencies(new RoleCopyStores(credentials, System.getenv()), signer)));
         return new Working(
-                Map.of("changes", attestor.reconciler()),
-                parts.ports(),
-                attestor.desk(),
-                attestor.watch(),
-                attestor::pollSoon);
+                Map.of("changes", attestor.reconciler()), attestor.desk(), attestor.watch(), attestor::pollSoon);
     }
 }

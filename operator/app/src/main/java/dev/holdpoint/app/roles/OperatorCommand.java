@@ -40,7 +40,6 @@ public final class OperatorCommand extends RoleCommand {
                 controller.reconciler().changes()::byUid);
         return new Working(
                 Map.of("changes", controller.reconciler(), "pull-requests", controller.pullRequests()),
-                controller.ports(),
                 desk,
                 controller.watch(),
                 controller::pollSoon);

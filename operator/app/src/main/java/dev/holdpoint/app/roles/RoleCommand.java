@@ -33,7 +33,6 @@ import dev.holdpoint.providercache.CacheServer;
 import dev.holdpoint.reconcile.BatchThreads;
 import dev.holdpoint.reconcile.ChangeReconciler;
 import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.PrunedItemStore;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.RunningTasks;
@@ -82,12 +81,7 @@ public abstract class RoleCommand implements Callable<Integer> {
     }
 
     /** What a role puts to work; the reconcilers are keyed by name. */
-    record Working(
-            Map<String, ChangeReconciler> reconcilers,
-            Ports ports,
-            RunApi desk,
-            ChangePoller watch,
-            Runnable pollSoon) {
+    record Working(Map<String, ChangeReconciler> reconcilers, RunApi desk, ChangePoller watch, Runnable pollSoon) {
         ChangeReconciler changes() {
             return reconcilers.get("changes");
         }
@@ -152,13 +146,11 @@ public abstract class RoleCommand implements Callable<Integer> {
             OwnJobs own = new OwnJobs();
             RoleForges adapted = new RoleForges(credentials);
             PollPace pace = new PollPace(System.getenv(), adapted::isRateLimitLow, new SteadyClock());
-            RoleDependencies parts = adapters.parts(
-                            new KubeRuns(client, installation, desk, own, informers.jobs()::mayHave),
-                            credentials,
-                            pace.interval())
+            KubeRuns runs = new KubeRuns(client, installation, desk, own, informers.jobs()::mayHave);
+            RoleDependencies parts = adapters.parts(runs, credentials, pace.interval())
                     .with(adapted)
                     .with(batches)
-                    .with(informers.settings());
+                    .withInformers(informers.settings(), runs.cachedBy(informers.jobs(), informers.runs()));
             Working working = assemble(parts, adapters, files, credentials);
             Changes changes = working.changes().changes();
             StackChecker checks = new StackChecker(
@@ -166,7 +158,7 @@ public abstract class RoleCommand implements Callable<Integer> {
             // It answers only the Jobs that this process started, and a standby starts none.
             handover.serve(
                     new KubePodProof(client, desk, own),
-                    checks.before(new ProviderRunApi(working.desk(), cache, working.ports(), changes)));
+                    checks.before(new ProviderRunApi(working.desk(), cache, parts.ports(), changes)));
             working.watch().follow(pace);
             Runnable delivered = () -> {
                 pace.delivered();
@@ -220,7 +212,7 @@ public abstract class RoleCommand implements Callable<Integer> {
                 .forEach((name, reconciler) -> operator.register(
                         reconciler,
                         it -> it.withName(name)
-                                .withItemStore(new PrunedItemStore())
+                                .withItemStore(new PrunedItemStore(reconciler.changes()))
                                 .withOnAddFilter(reconciler::needsReconcile)));
         return operator;
     }

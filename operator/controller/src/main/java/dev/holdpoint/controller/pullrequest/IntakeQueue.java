@@ -15,6 +15,7 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.ports.git.UntrustedRef;
+import dev.holdpoint.reconcile.ReadScope;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.LedgerHeads;
@@ -285,8 +286,10 @@ final class IntakeQueue {
 
     private static boolean attempt(String repository, long number, Runnable work) {
         try {
-            work.run();
-            return true;
+            return ReadScope.afresh(() -> {
+                work.run();
+                return true;
+            });
         } catch (Unavailable | Stalled | KubernetesClientException e) {
             LOG.warn(
                     "intake repository={} pull-request={} not done: {}",

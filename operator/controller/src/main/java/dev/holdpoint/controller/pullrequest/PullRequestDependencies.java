@@ -35,10 +35,10 @@ record PullRequestDependencies(
         return new NeutralCommits(changes, operator, ports.clock());
     }
 
-    static PullRequestDependencies of(
-            RoleDependencies role, Ports ports, SshSigner operator, ForgePoller poller, Changes changes) {
+    static PullRequestDependencies of(RoleDependencies role, SshSigner operator, ForgePoller poller, Changes changes) {
         KubernetesClient client = role.client();
-        PullRequestStatusWriter writer = new PullRequestStatusWriter(client);
+        Ports ports = role.ports();
+        PullRequestStatusWriter writer = new PullRequestStatusWriter(client.getKubernetesSerialization(), changes);
         return new PullRequestDependencies(
                 client,
                 role.lister(),
@@ -47,7 +47,7 @@ record PullRequestDependencies(
                 operator,
                 poller,
                 changes,
-                new SourceChanges(client),
+                new SourceChanges(client, changes),
                 writer,
                 new PullRequestDisplay(new AdviceStatus(ports, new Changes(client))),
                 new CommentCommands(writer),

@@ -16,8 +16,10 @@ import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.ChangeBatches;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Look;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.ReadScope;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
@@ -53,10 +55,8 @@ public final class PullRequestRole implements Role {
     private final StepFailures failures;
     private final ChangeBatches groups;
 
-    /** @param ports with the settings as the controller reads them */
     public PullRequestRole(
             RoleDependencies role,
-            Ports ports,
             SshSigner operator,
             ForgePoller poller,
             UnappliedChanges unapplied,
@@ -66,10 +66,12 @@ public final class PullRequestRole implements Role {
         this.unchanged = new SkipUnchanged(poller, this::version);
         this.failures = new StepFailures(this);
         this.groups = new ChangeBatches(
-                role.batches(), wake, (label, outlines) -> Changes.listingOnce(() -> together(label, outlines)));
+                role.batches(),
+                wake,
+                (label, outlines) -> ReadScope.afresh(() -> Changes.listingOnce(() -> together(label, outlines))));
         this.revisions = revisions;
-        this.parts = PullRequestDependencies.of(role, ports, operator, poller, changes);
-        this.ports = ports;
+        this.parts = PullRequestDependencies.of(role, operator, poller, changes);
+        this.ports = role.ports();
         this.poller = poller;
         this.writer = parts.writer();
         this.unapplied = unapplied;
@@ -103,16 +105,39 @@ public final class PullRequestRole implements Role {
         return "pull-requests";
     }
 
+    /** A batch reads its changes from the API server. */
+    @Override
+    public Look look(InfrastructureChange change) {
+        if (isInBatch(change)) {
+            return Look.waits(reconcile(change));
+        }
+        return isEarly(change) || unchanged.isUnchanged(change) ? Look.waits(RequeueIntervals.IDLE) : Look.AFRESH;
+    }
+
     /** Every update of the change's status wakes it, so there is nothing to poll for here. */
     @Override
     public Duration reconcile(InfrastructureChange change) {
-        String label = change.getMetadata().getLabels().get(ChangeGroup.LABEL);
-        if (label == null || !ChangeGroup.isMember(change) || change.getStatus() == null || isConcluded(change)) {
+        if (!isInBatch(change)) {
             return unchanged.unless(change, () -> update(change, new PullRequestTurn(poller)));
         }
         return groups.defers(change) || unchanged.isUnchanged(change)
                 ? RequeueIntervals.IDLE
-                : groups.submit(label, change, true);
+                : groups.submit(change.getMetadata().getLabels().get(ChangeGroup.LABEL), change, true);
+    }
+
+    /** A change has no pull request before its turn in the plan queue. */
+    private static boolean isEarly(InfrastructureChange change) {
+        ChangeStatus status = change.getStatus();
+        return status == null
+                || status.phase == null
+                || (status.phase == Phase.Pending && isQueued(change) && !PlanHeads.isOnSource(change));
+    }
+
+    private static boolean isInBatch(InfrastructureChange change) {
+        return change.getMetadata().getLabels().containsKey(ChangeGroup.LABEL)
+                && ChangeGroup.isMember(change)
+                && change.getStatus() != null
+                && !isConcluded(change);
     }
 
     private Map<String, Duration> together(String label, List<InfrastructureChange> outlines) {
@@ -138,17 +163,11 @@ public final class PullRequestRole implements Role {
     }
 
     private Duration update(InfrastructureChange change, PullRequestTurn turn) {
-        ChangeStatus status = change.getStatus();
-        if (status == null || status.phase == null) {
+        if (isEarly(change)) {
             return RequeueIntervals.IDLE;
         }
-
-        if (status.phase == Phase.Pending && isQueued(change) && !PlanHeads.isOnSource(change)) {
-            // It has no pull request before its turn.
-            return RequeueIntervals.IDLE;
-        }
-        boolean ended = Phases.stage(status.phase).isEnd();
-        if (!namesForge(change) || isConcluded(change)) {
+        boolean ended = Phases.stage(change.getStatus().phase).isEnd();
+        if (isConcluded(change) || !namesForge(change)) {
             poller.forget(change);
             writer.resolved(change, it -> {});
             return ended ? RequeueIntervals.OVER : RequeueIntervals.IDLE;

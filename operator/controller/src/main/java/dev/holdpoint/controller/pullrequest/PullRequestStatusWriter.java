@@ -10,7 +10,6 @@ import dev.holdpoint.ports.Telemetry;
 import dev.holdpoint.ports.change.ChangeStep;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.HttpURLConnection;
@@ -26,12 +25,12 @@ import java.util.function.Consumer;
 final class PullRequestStatusWriter {
     private static final int ATTEMPTS = 5;
 
-    private final KubernetesClient client;
+    private final KubernetesSerialization json;
     private final Changes changes;
 
-    PullRequestStatusWriter(KubernetesClient client) {
-        this.client = client;
-        this.changes = new Changes(client);
+    PullRequestStatusWriter(KubernetesSerialization json, Changes changes) {
+        this.json = json;
+        this.changes = changes;
     }
 
     /** Returns false if it is too late. An earlier reason is kept. */
@@ -106,7 +105,7 @@ final class PullRequestStatusWriter {
 
     private void writeOnce(
             InfrastructureChange change, Consumer<PullRequestStatus> edit, Consumer<ChangeStatus> timings) {
-        KubernetesSerialization json = client.getKubernetesSerialization();
+
         PullRequestStatus before =
                 Objects.requireNonNullElseGet(change.getStatus().pullRequest, PullRequestStatus::new);
         PullRequestStatus after = json.clone(before);
@@ -121,7 +120,7 @@ final class PullRequestStatusWriter {
         if (after.url != null) {
             copy.getStatus().reviewAt = after.url;
         }
-        client.resource(copy).updateStatus();
+        changes.updateStatus(copy);
         Telemetry.get().statusWritten(change, copy.getStatus(), Instant.now());
     }
 }

@@ -47,9 +47,9 @@ final class SourceChanges {
     private final Changes changes;
     private final SecureRandom random = new SecureRandom();
 
-    SourceChanges(KubernetesClient client) {
+    SourceChanges(KubernetesClient client, Changes changes) {
         this.client = client;
-        this.changes = new Changes(client);
+        this.changes = changes;
     }
 
     /** The newest change of a pull request. */

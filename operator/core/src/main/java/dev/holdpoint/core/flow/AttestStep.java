@@ -5,6 +5,9 @@ public sealed interface AttestStep {
     /** A step that appends to the ledger, and is taken only on a new read of Git and the forge. */
     sealed interface Append extends AttestStep {}
 
+    /** A step that does no more than say in the status what the change waits for. */
+    sealed interface Waiting extends AttestStep {}
+
     /** Start its own render Job. */
     record StartRender(int attempt) implements AttestStep {}
 
@@ -27,7 +30,7 @@ public sealed interface AttestStep {
     record MarkReopened() implements AttestStep {}
 
     /** Wait for the changes that come first in the stack's line. */
-    record AwaitLine() implements AttestStep {}
+    record AwaitLine() implements Waiting {}
 
     /** Let a new round begin, though this one was rejected: more people than the quorum want it, on record. */
     record MarkOverruled() implements AttestStep {}
@@ -79,5 +82,5 @@ public sealed interface AttestStep {
     record ClearUnmerged() implements AttestStep {}
 
     /** Nothing to do in this pass. */
-    record Wait() implements AttestStep {}
+    record Wait() implements Waiting {}
 }

@@ -4,6 +4,9 @@ import java.util.List;
 
 /** One effect of the controller. Every step is safe to repeat: a second attempt finds the first. */
 public sealed interface Step {
+    /** A step that does no more than say in the status what the change waits for. */
+    sealed interface Waiting extends Step {}
+
     /** Write the first status. */
     record Accept() implements Step {}
 
@@ -68,29 +71,29 @@ public sealed interface Step {
     record End(FlowPhase stage) implements Step {}
 
     /** List the member changes of a split change in its status. */
-    record FollowMembers() implements Step {}
+    record FollowMembers() implements Waiting {}
 
     /** Withdraw the member changes, because the edits no longer affect several stacks. */
     record Unsplit() implements Step {}
 
     /** List the capabilities that a person must allow before the plan. */
-    record AwaitPermission() implements Step {}
+    record AwaitPermission() implements Waiting {}
 
     /** Take a place in the plan queue. */
     record JoinQueue() implements Step {}
 
     /** Wait for a turn in the plan queue. */
-    record AwaitTurn() implements Step {}
+    record AwaitTurn() implements Waiting {}
 
     /** Leave an outdated plan as it is while approved changes of the stack are applied. */
-    record AwaitLine() implements Step {}
+    record AwaitLine() implements Waiting {}
 
     /** Wait for an update of the pull request. */
-    record AwaitPullRequest() implements Step {}
+    record AwaitPullRequest() implements Waiting {}
 
     /** Wait for the applies of the group's other stacks. */
-    record AwaitGroup() implements Step {}
+    record AwaitGroup() implements Waiting {}
 
     /** Nothing to do in this pass but to say what it waits for. */
-    record Wait() implements Step {}
+    record Wait() implements Waiting {}
 }

@@ -35,15 +35,19 @@ final class DisruptionOptOut {
         this.client = client;
     }
 
+    boolean isDue(Pod pod, Instant workingSince, Instant now) {
+        return pod.getStatus() != null
+                && "Running".equals(pod.getStatus().getPhase())
+                && !now.isBefore(workingSince.plus(LONG_PLAN))
+                && !tried.contains(pod.getMetadata().getUid());
+    }
+
     /** Tries once for each pod. The plan goes on if that fails. */
     void protectPlan(Pod pod, Instant workingSince, Instant now) {
         if (tried.size() > MAX_REMEMBERED) {
             tried.clear();
         }
-        if (pod.getStatus() == null
-                || !"Running".equals(pod.getStatus().getPhase())
-                || now.isBefore(workingSince.plus(LONG_PLAN))
-                || !tried.add(pod.getMetadata().getUid())) {
+        if (!isDue(pod, workingSince, now) || !tried.add(pod.getMetadata().getUid())) {
             return;
         }
         String patch =

@@ -11,8 +11,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Informers on a role's own Jobs. The periodic cleanup asks them first, and lists Jobs only if there is work. */
+/** Informers on the Jobs that a role follows. The periodic cleanup asks them first, and lists Jobs only if there is work. */
 public final class JobInformers implements AutoCloseable {
     private static final long PAGE = 50;
 
@@ -20,20 +21,27 @@ public final class JobInformers implements AutoCloseable {
 
     /** @param asker operator or attestor */
     public JobInformers(KubernetesClient client, String asker) {
-        List<RunKind> kinds = asker.equals(RunEndpoint.OPERATOR)
-                ? List.of(RunKind.PLAN, RunKind.RENDER, RunKind.APPLY)
-                : List.of(RunKind.RENDER);
-        for (RunKind kind : kinds) {
-            byKind.put(
-                    kind,
-                    client.batch()
-                            .v1()
-                            .jobs()
-                            .inNamespace(RunNames.namespace(kind))
-                            .withLabel(RunLabels.ASKER, asker)
-                            .withLimit(PAGE)
-                            .runnableInformer(0));
-        }
+        followedBy(asker)
+                .forEach((kind, starter) -> byKind.put(
+                        kind,
+                        client.batch()
+                                .v1()
+                                .jobs()
+                                .inNamespace(RunNames.namespace(kind))
+                                .withLabel(RunLabels.ASKER, starter)
+                                .withLimit(PAGE)
+                                .runnableInformer(0)));
+    }
+
+    /** Who starts each kind of run that a role follows. The attestor follows applies, because it names their pods in the ledger. */
+    static Map<RunKind, String> followedBy(String role) {
+        return role.equals(RunEndpoint.OPERATOR)
+                ? Map.of(RunKind.PLAN, role, RunKind.RENDER, role, RunKind.APPLY, role)
+                : Map.of(RunKind.RENDER, role, RunKind.APPLY, RunEndpoint.OPERATOR);
+    }
+
+    Stream<Job> stored(RunKind kind) {
+        return byKind.get(kind).getStore().list().stream();
     }
 
     /** Returns when all Jobs are listed. */

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +43,11 @@ record JobObservation(Job job, Optional<Pod> pod, RunEndpoint desk, Optional<Run
 
     static int attempt(Job job) {
         return Integer.parseInt(labels(job).getOrDefault(RunLabels.ATTEMPT, "0"));
+    }
+
+    static Optional<Pod> newestPod(Job job, Stream<Pod> pods) {
+        return pods.filter(pod -> belongs(pod, job))
+                .max(Comparator.comparing(pod -> pod.getMetadata().getCreationTimestamp()));
     }
 
     /** Labels can be copied; the owner's UID is set by the job controller. */

@@ -6,6 +6,7 @@ import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.ports.run.RunEndpoint;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.RunLabels;
+import dev.holdpoint.ports.run.RunLookup;
 import dev.holdpoint.ports.run.RunRequest;
 import dev.holdpoint.ports.run.Runs;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -22,12 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs as Jobs. It reads and starts what its role may and nothing else: the operator all three kinds, the attestor
- * renders. Every read is a quorum read.
+ * renders. Every read is a quorum read, but those of {@link #cachedBy}.
  */
 public final class KubeRuns implements Runs {
 
@@ -120,10 +122,7 @@ public final class KubeRuns implements Runs {
     @Override
     public Optional<Observation> find(RunKind kind, String asker, String changeUid, int round) {
         List<Job> attempts = attempts(kind, asker, changeUid, round);
-        List<String> ours = attempts.stream()
-                .filter(own::has)
-                .map(job -> job.getMetadata().getName())
-                .toList();
+        List<String> ours = own.names(attempts);
         return attempts.stream()
                 .max(Comparator.comparingInt(JobObservation::attempt))
                 .map(job -> observation(job, kind, ours));
@@ -172,8 +171,16 @@ public final class KubeRuns implements Runs {
     @Override
     public List<UnderWay> underWay(RunKind kind, String asker) {
         Map<String, String> labels = Map.of(RunLabels.KIND, kind.word(), RunLabels.ASKER, asker);
-        return jobs(RunNames.namespace(kind), labels).stream()
-                .flatMap(job -> own.warmPool().seen(job).stream())
+        return underWay(jobs(RunNames.namespace(kind), labels).stream());
+    }
+
+    /** The same reads from the stores of these informers. */
+    public RunLookup cachedBy(JobInformers jobs, RunEvents pods) {
+        return new CachedRuns(this, jobs, pods, own, desk, disruptions);
+    }
+
+    List<UnderWay> underWay(Stream<Job> jobs) {
+        return jobs.flatMap(job -> own.warmPool().seen(job).stream())
                 .map(job -> new JobObservation(job, Optional.empty(), desk))
                 .filter(job -> !job.isOver())
                 .map(JobObservation::underWay)
@@ -184,20 +191,22 @@ public final class KubeRuns implements Runs {
         String name = job.getMetadata().getName();
         Optional<Pod> pod = KubeFailure.of(
                 "read the pod of " + name,
-                () -> client
-                        .pods()
-                        .inNamespace(RunNames.namespace(kind))
-                        .withLabel(JobObservation.JOB_NAME, name)
-                        .list()
-                        .getItems()
-                        .stream()
-                        .filter(one -> JobObservation.belongs(one, job))
-                        .max(Comparator.comparing(one -> one.getMetadata().getCreationTimestamp())));
+                () -> JobObservation.newestPod(
+                        job,
+                        client
+                                .pods()
+                                .inNamespace(RunNames.namespace(kind))
+                                .withLabel(JobObservation.JOB_NAME, name)
+                                .list()
+                                .getItems()
+                                .stream()));
         JobObservation observation = new JobObservation(
                 job,
                 pod,
                 desk,
-                pod.isPresent() ? Optional.empty() : new PodDenials(client, InstantSource.system()).of(job));
+                pod.isPresent() || new JobObservation(job, pod, desk).isOver()
+                        ? Optional.empty()
+                        : new PodDenials(client, InstantSource.system()).of(job));
         if (kind == RunKind.PLAN && ours.contains(name)) {
             pod.ifPresent(
                     one -> disruptions.protectPlan(one, observation.underWay().made(), Instant.now()));

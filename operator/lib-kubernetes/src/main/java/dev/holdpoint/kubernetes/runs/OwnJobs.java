@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -58,6 +59,14 @@ public final class OwnJobs {
             add(job);
         }
         return uids.contains(job.getMetadata().getUid());
+    }
+
+    /** The names of those that this process created. */
+    List<String> names(List<Job> jobs) {
+        return jobs.stream()
+                .filter(this::has)
+                .map(job -> job.getMetadata().getName())
+                .toList();
     }
 
     private boolean isUnanswered(Job job) {

@@ -20,10 +20,14 @@ record PodDenials(KubernetesClient client, InstantSource clock) {
 
     private static final int LONGEST = 1000;
 
+    static boolean isOverdue(Job job, Instant now) {
+        String created = job.getMetadata().getCreationTimestamp();
+        return created != null && !Instant.parse(created).plus(NORMAL).isAfter(now);
+    }
+
     /** For a Job without a pod; empty while that is normal. */
     Optional<Runs.Unstarted> of(Job job) {
-        String created = job.getMetadata().getCreationTimestamp();
-        if (created == null || Instant.parse(created).plus(NORMAL).isAfter(clock.instant())) {
+        if (!isOverdue(job, clock.instant())) {
             return Optional.empty();
         }
         String name = job.getMetadata().getName();

@@ -1,6 +1,5 @@
 package dev.holdpoint.kubernetes.runs;
 
-import dev.holdpoint.ports.run.RunEndpoint;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.RunLabels;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -14,8 +13,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,24 +24,24 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Wakes a change when a Job or a pod of one of its runs makes progress. The reconcile then reads them from the API server. */
+/** Wakes a change when a Job or a pod of one of its runs makes progress.  */
 public final class RunEvents implements AutoCloseable {
     private static final long PAGE = 50;
 
     private final JobInformers jobs;
-    private final List<SharedIndexInformer<Pod>> pods = new ArrayList<>();
+    private final Map<RunKind, SharedIndexInformer<Pod>> pods = new EnumMap<>(RunKind.class);
 
-    /** @param asker operator or attestor. The attestor watches the apply pods too, because it names each in the ledger. */
+    /** @param asker operator or attestor */
     public RunEvents(KubernetesClient client, String asker, JobInformers jobs) {
         this.jobs = jobs;
-        Map<RunKind, String> watched = asker.equals(RunEndpoint.OPERATOR)
-                ? Map.of(RunKind.PLAN, asker, RunKind.RENDER, asker, RunKind.APPLY, asker)
-                : Map.of(RunKind.RENDER, asker, RunKind.APPLY, RunEndpoint.OPERATOR);
-        watched.forEach((kind, starter) -> pods.add(client.pods()
-                .inNamespace(RunNames.namespace(kind))
-                .withLabel(RunLabels.ASKER, starter)
-                .withLimit(PAGE)
-                .runnableInformer(0)));
+        JobInformers.followedBy(asker)
+                .forEach((kind, starter) -> pods.put(
+                        kind,
+                        client.pods()
+                                .inNamespace(RunNames.namespace(kind))
+                                .withLabel(RunLabels.ASKER, starter)
+                                .withLimit(PAGE)
+                                .runnableInformer(0)));
     }
 
     /**
@@ -57,8 +56,9 @@ public final class RunEvents implements AutoCloseable {
                 .filter(name -> name.length == 2)
                 .ifPresent(name -> wake.accept(name[0], name[1]));
         jobs.addEventHandler(new Progress<>(RunEvents::progress, wakeChange));
-        pods.forEach(informer -> informer.addEventHandler(new Progress<>(RunEvents::progress, wakeChange))
-                .run());
+        pods.values()
+                .forEach(informer -> informer.addEventHandler(new Progress<>(RunEvents::progress, wakeChange))
+                        .run());
     }
 
     private static Optional<String> change(OwnJobs own, HasMetadata run) {
@@ -109,10 +109,7 @@ public final class RunEvents implements AutoCloseable {
             implements ResourceEventHandler<T> {
         @Override
         public void onAdd(T run) {
-            // A Job is added by the reconcile itself.
-            if (run instanceof Pod) {
-                wake.accept(run);
-            }
+            wake.accept(run);
         }
 
         @Override
@@ -128,13 +125,17 @@ public final class RunEvents implements AutoCloseable {
         }
     }
 
+    Stream<Pod> stored(RunKind kind) {
+        return pods.get(kind).getStore().list().stream();
+    }
+
     /** For the health probes. */
     public List<SharedIndexInformer<?>> informers() {
-        return List.copyOf(pods);
+        return List.copyOf(pods.values());
     }
 
     @Override
     public void close() {
-        pods.forEach(SharedIndexInformer::close);
+        pods.values().forEach(SharedIndexInformer::close);
     }
 }

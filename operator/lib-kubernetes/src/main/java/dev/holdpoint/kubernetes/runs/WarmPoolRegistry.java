@@ -236,4 +236,8 @@ final class WarmPoolRegistry {
     private static String uid(Job job) {
         return job.getMetadata().getUid();
     }
+
+    synchronized boolean hasFree() {
+        return byUid.values().stream().anyMatch(Standby::isFree);
+    }
 }

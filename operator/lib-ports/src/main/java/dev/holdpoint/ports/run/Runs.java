@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Runs as Kubernetes Jobs. Read uncached. */
-public interface Runs {
+public interface Runs extends RunLookup {
     /**
      * Starts a run. Its name is the digest of kind, asker, change UID, round and attempt, so starting it twice is
      * harmless.
@@ -28,12 +28,6 @@ public interface Runs {
 
     /** Ends all runs in the warm pool. */
     void dismiss();
-
-    /** The newest attempt of a run; empty when no Job of it exists. */
-    Optional<Observation> find(RunKind kind, String asker, String changeUid, int round);
-
-    /** The runs of this kind and asker, of all changes, that have not ended; whoever started them. */
-    List<UnderWay> underWay(RunKind kind, String asker);
 
     /** The runs that this role may remove, of all changes, ended or not: for the operator apply runs too. */
     List<Left> left();
@@ -64,9 +58,6 @@ public interface Runs {
 
     /** Removes an apply run's pod of which nothing has run that could ask for the lock, however long it was given. */
     void removeUnstartedPod(String changeUid, int round);
-
-    /** Whether a pod of this UID exists in the namespace of apply runs, by an uncached read. */
-    boolean podExists(String podUid);
 
     /**
      * A Job as it is now.

@@ -10,10 +10,7 @@ import java.util.Optional;
  * Stores plans: one per change and round, immutable, and the first one stored wins. Each call throws
  * {@link Unavailable} if there is no answer, and {@link Stalled} if it is denied.
  */
-public interface Plans {
-    /** The plan of a round, read from its source and not from a cache. */
-    Optional<InfrastructurePlan> find(String changeUid, int round);
-
+public interface Plans extends PlanLookup {
     /**
      * Why so many bytes more have no place, and who must act; empty while they have one. Plans must not fill the cluster's etcd, in
      * which states have to find theirs.
@@ -26,11 +23,4 @@ public interface Plans {
      * @return what is stored for this round now: the given plan, or another one that was first
      */
     InfrastructurePlan store(PlanSpec spec, byte[] plan);
-
-    /**
-     * The bytes of a plan, proven by its digest.
-     *
-     * @throws Stalled if they are missing or are other ones
-     */
-    byte[] bytes(InfrastructurePlan plan);
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * Stores each stack's lock, fence and state versions. Reads are never cached. Each write is one update of one
  * StackState at the resource version that was read, so the loser of a race is told so.
  */
-public interface StateStore {
+public interface StateStore extends StateLookup {
     /**
      * The size limit of a state as the engine writes it: for storage, for a run's state backend, and for the transfer
      * to a run.
@@ -22,18 +22,8 @@ public interface StateStore {
     /** Most bytes of a candidate, compressed: 96 Secrets of 700 KiB, in which a state that compresses to nothing less fits. */
     int MAX_CANDIDATE = 96 * 700 * 1024;
 
-    /** The object of a stack; empty when the stack was never set up. */
-    Optional<StackState> find(String stack);
-
     /** Those of all stacks, in no order. Run accounts see their own alone, and cannot ask for this. */
     List<StackState> all();
-
-    /**
-     * The bytes of a version, proven by its digest. Run accounts cannot: they can read no Secret.
-     *
-     * @throws Stalled if they are missing or are other ones
-     */
-    byte[] bytes(StateVersion version);
 
     /**
      * A state that was uploaded for an import into this stack, verified by its digest. Run accounts cannot read it.

@@ -13,6 +13,7 @@ import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.PrunedItemStore;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.StagingText;
@@ -38,7 +39,7 @@ import java.util.stream.Collectors;
 public record ChangeGroup(List<String> stacks, List<InfrastructureChange> changes) {
 
     /** Names the pull request. An admission policy reserves this prefix for the operator. */
-    public static final String LABEL = "holdpoint.dev/pull-request";
+    public static final String LABEL = PrunedItemStore.GROUP_LABEL;
 
     /** Where the changes of pull requests are. */
     public static final String NAMESPACE = "holdpoint-agents";

@@ -11,6 +11,7 @@ import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.ReadScope;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import java.time.Clock;
@@ -83,7 +84,7 @@ public final class ApplyRuns {
         if (pod.isEmpty()) {
             return withoutPod(observation, stage, claim, times);
         }
-        if (!runs.podExists(pod.get())) {
+        if ((ReadScope.isCached() && absentSince.containsKey(pod.get())) || !runs.podExists(pod.get())) {
             return absent(pod.get(), claim, times);
         }
         absentSince.remove(pod.get());

@@ -17,6 +17,7 @@ import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.ReadScope;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.ProviderResolver;
@@ -92,10 +93,10 @@ public final class ProviderRunApi implements RunApi {
 
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
-        return desk.assignment(pod).flatMap(given -> {
+        return ReadScope.afresh(() -> desk.assignment(pod).flatMap(given -> {
             Optional<Stack> stack = downloading.apply(pod);
             return stack.isEmpty() ? Optional.of(given) : supplied(pod, stack.get(), given);
-        });
+        }));
     }
 
     /** A failure is reported as the run's own, so it reaches the change's status and is retried like any other. */

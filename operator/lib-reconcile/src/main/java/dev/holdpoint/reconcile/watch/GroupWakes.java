@@ -8,6 +8,7 @@ import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.text.NameList;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Look;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ParentChanges;
@@ -58,7 +59,18 @@ public final class GroupWakes implements Role {
     }
 
     @Override
+    public Look look(InfrastructureChange change) {
+        wakeOthers(change);
+        return role.look(change);
+    }
+
+    @Override
     public Duration reconcile(InfrastructureChange change) {
+        wakeOthers(change);
+        return role.reconcile(change);
+    }
+
+    private void wakeOthers(InfrastructureChange change) {
         String uid = change.getMetadata().getUid();
         if (ChangeGroup.isMember(change) && !told.get(uid).equals(Optional.of(ChangeGroup.progress(change)))) {
             concerned(ChangeGroup.of(change, changes))
@@ -67,7 +79,6 @@ public final class GroupWakes implements Role {
             told.put(uid, ChangeGroup.progress(change));
         }
         wakeParent(change);
-        return role.reconcile(change);
     }
 
     /** In a large group, most progress changes neither the decision nor the message of any other stack. */
@@ -124,7 +135,11 @@ public final class GroupWakes implements Role {
         ParentChanges.of(member).ifPresent(parent -> {
             List<Object> now = forParent(member);
             if (!toldParent.get(member.getMetadata().getUid()).equals(Optional.of(now))) {
-                changes.find(parent.namespace, parent.name).ifPresent(wake);
+                changes.eachOutline(other -> {
+                    if (other.getMetadata().getUid().equals(parent.uid)) {
+                        wake.accept(other);
+                    }
+                });
                 toldParent.put(member.getMetadata().getUid(), now);
             }
         });

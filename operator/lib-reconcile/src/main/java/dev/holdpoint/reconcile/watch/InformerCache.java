@@ -4,11 +4,13 @@ import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Lister;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -21,7 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Informers on the settings and the StackStates. Periodic tasks read them without a request, and their events start a poll. */
+/** Informers on the settings, the StackStates and the plans. Reading them sends no request, and all but a plan's events start a poll. */
 public final class InformerCache implements Lister, AutoCloseable {
     private static final List<Class<? extends HasMetadata>> KINDS = List.of(
             ApproverRoster.class,
@@ -29,6 +31,7 @@ public final class InformerCache implements Lister, AutoCloseable {
             ChangeRepository.class,
             DeletionGuard.class,
             InfrastructureStack.class,
+            InfrastructurePlan.class,
             StackState.class);
 
     private static final long PAGE = 200;
@@ -65,7 +68,7 @@ public final class InformerCache implements Lister, AutoCloseable {
 
     @Override
     public <T extends HasMetadata> Optional<T> find(Class<T> kind, String name) {
-        String key = Cache.namespaceKeyFunc(kind.equals(StackState.class) ? STATES : null, name);
+        String key = Cache.namespaceKeyFunc(Namespaced.class.isAssignableFrom(kind) ? STATES : null, name);
         return Optional.ofNullable(watched(kind).informer.getStore().getByKey(key));
     }
 
@@ -113,7 +116,7 @@ public final class InformerCache implements Lister, AutoCloseable {
 
         @Override
         public void onAdd(T object) {
-            changed(true);
+            changed(!(object instanceof InfrastructurePlan));
         }
 
         /** The status of settings is the roles' own output, and concerns no change. */
@@ -127,7 +130,7 @@ public final class InformerCache implements Lister, AutoCloseable {
 
         @Override
         public void onDelete(T object, boolean finalStateUnknown) {
-            changed(true);
+            changed(!(object instanceof InfrastructurePlan));
         }
 
         private void changed(boolean concernsChanges) {

@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.flow.LinePlace;
 import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.Look;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -12,6 +13,7 @@ import dev.holdpoint.reconcile.context.StackLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Wakes the changes that wait for the line of their stack when another one enters or leaves it, or when it stalls or moves again. */
 public final class LineWakes implements Role {
@@ -37,7 +39,20 @@ public final class LineWakes implements Role {
     }
 
     @Override
+    public Look look(InfrastructureChange change) {
+        UnaryOperator<Duration> limit = wakeOthers(change);
+        return role.look(change) instanceof Look.Waits(var delay, var rewording)
+                ? new Look.Waits(limit.apply(delay), rewording)
+                : Look.AFRESH;
+    }
+
+    @Override
     public Duration reconcile(InfrastructureChange change) {
+        return wakeOthers(change).apply(role.reconcile(change));
+    }
+
+    /** Returns a function that ends a delay when the change yields its place. */
+    private UnaryOperator<Duration> wakeOthers(InfrastructureChange change) {
         String uid = change.getMetadata().getUid();
         LinePlace place = StackLine.placeOf(change);
         Instant now = line.clock().instant();
@@ -56,8 +71,7 @@ public final class LineWakes implements Role {
             line.groupsBehind(change).forEach(wake);
             stalling.put(uid, stalls);
         }
-        Duration again = role.reconcile(change);
-        return place.yieldsAt()
+        return again -> place.yieldsAt()
                 .filter(any -> blocks)
                 .map(end -> RequeueIntervals.until(end, now))
                 .filter(left -> left.compareTo(again) < 0)

@@ -1,4 +1,4 @@
-package dev.holdpoint.reconcile.settings;
+package dev.holdpoint.reconcile;
 
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ChangePolicy;
@@ -6,11 +6,10 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.ports.SettingsSource;
-import dev.holdpoint.reconcile.Lister;
 import java.util.List;
 import java.util.Optional;
 
-/** The settings as a {@link Lister} has them. For status and for finding work, never for a decision. */
+/** The settings as a {@link Lister} has them. Those of an informer are never for a step. */
 public final class ListedSettings implements SettingsSource {
     private final Lister lister;
 

@@ -1,6 +1,5 @@
-package dev.holdpoint.reconcile.settings;
+package dev.holdpoint.reconcile;
 
-import dev.holdpoint.reconcile.Lister;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;

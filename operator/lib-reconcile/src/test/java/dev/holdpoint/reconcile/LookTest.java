@@ -1,0 +1,190 @@
+package dev.holdpoint.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.api.ChangeStatus;
+import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.Hold;
+import dev.holdpoint.core.flow.WaitReason;
+import dev.holdpoint.ports.forge.Forges;
+import dev.holdpoint.ports.run.Grants;
+import dev.holdpoint.ports.state.StateStore;
+import dev.holdpoint.reconcile.context.ChangeContextLoader;
+import dev.holdpoint.testing.Shop;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a role can and cannot do on cached facts. */
+@Tag("slow")
+class LookTest {
+    private ShopWorld world;
+    private Ports ports;
+    private Changes changes;
+    private StatusWriter writer;
+    private InfrastructureChange stored;
+    private int freshSteps;
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        world = new ShopWorld(folder);
+        Lister lister = Lister.uncached(world.kube.client());
+        RoleDependencies parts = new RoleDependencies(
+                        world.kube.client(),
+                        world.ports(),
+                        OperatorSignatures::good,
+                        Duration.ofMinutes(1),
+                        Runnable::run,
+                        Forges.NONE,
+                        lister)
+                .withInformers(lister, world.runs);
+        ports = parts.ports();
+        changes = parts.newChanges();
+        writer = new StatusWriter(world.kube.client(), ShopWorld.CLOCK, (before, after) -> {}, changes);
+        writer.report(world.change(Phase.Planning), Actor.HOLDPOINT, "planning", status -> {});
+        stored = stored();
+        world.kube.writes();
+        world.kube.whenAsked(requests::add);
+    }
+
+    @AfterEach
+    void close() {
+        world.close();
+    }
+
+    private InfrastructureChange stored() {
+        return world.changes().find("agents", "more-memory").orElseThrow();
+    }
+
+    private ChangeReconciler reconciler(Function<InfrastructureChange, Look> look, Supplier<Duration> step) {
+        return new ChangeReconciler(
+                new Role() {
+                    @Override
+                    public String name() {
+                        return "a-role";
+                    }
+
+                    @Override
+                    public Look look(InfrastructureChange change) {
+                        return look.apply(change);
+                    }
+
+                    @Override
+                    public Duration reconcile(InfrastructureChange change) {
+                        freshSteps++;
+                        return step.get();
+                    }
+
+                    @Override
+                    public void trouble(InfrastructureChange change, String why, boolean administrator) {}
+                },
+                changes);
+    }
+
+    private void step(Function<InfrastructureChange, Look> look) {
+        reconciler(look, () -> RequeueIntervals.IDLE).step(PrunedItemStore.of(stored));
+    }
+
+    private void say(Actor next, String message, Consumer<ChangeStatus> edit) {
+        step(change ->
+                writer.waits(change, new Hold(message, next, WaitReason.of(next)), edit, RequeueIntervals.RUNNING));
+    }
+
+    @Test
+    void a_wait_with_a_current_status_sends_no_request() {
+        say(Actor.HOLDPOINT, "planning", status -> {});
+
+        assertThat(requests).isEmpty();
+        assertThat(freshSteps).isZero();
+    }
+
+    @Test
+    void progress_is_reworded_with_one_write() {
+        say(Actor.HOLDPOINT, "rendering", status -> {});
+
+        assertThat(requests).singleElement().asString().startsWith("PUT ");
+        assertThat(stored().getStatus().message).isEqualTo("rendering");
+    }
+
+    @Test
+    void a_new_phase_and_a_call_for_a_person_are_left_to_a_fresh_read() {
+        say(Actor.HOLDPOINT, "planning", status -> status.phase = Phase.AwaitingApproval);
+        say(Actor.PLATFORM, "no node", status -> {});
+
+        assertThat(world.kube.writes()).isEmpty();
+        assertThat(freshSteps).isEqualTo(2);
+    }
+
+    @Test
+    void an_effect_that_a_look_attempts_is_not_carried_out() {
+        List<Consumer<InfrastructureChange>> effects = List.of(
+                change -> ports.grants().write(new Grants.Grant(ShopWorld.UID, Shop.STACK, 1, Sha256.of(new byte[0]))),
+                change -> ports.stateStore()
+                        .claim(
+                                ports.stateStore().find(Shop.STACK).orElseThrow(),
+                                new StateStore.Claim("a-pod", 1, "agents/more-memory")),
+                change -> ports.runs().discard(ShopWorld.UID),
+                change -> writer.report(change, Actor.HOLDPOINT, "done", status -> status.phase = Phase.Applied));
+
+        effects.forEach(effect -> step(change -> {
+            effect.accept(change);
+            return Look.waits(RequeueIntervals.IDLE);
+        }));
+
+        assertThat(world.kube.writes()).isEmpty();
+        assertThat(freshSteps).isEqualTo(effects.size());
+    }
+
+    @Test
+    void a_change_is_over_only_after_a_fresh_read() {
+        ChangeReconciler reconciler = reconciler(any -> Look.waits(RequeueIntervals.OVER), () -> RequeueIntervals.OVER);
+
+        reconciler.step(stored);
+        reconciler.step(stored);
+
+        assertThat(freshSteps).isOne();
+    }
+
+    @Test
+    void a_newer_outline_replaces_the_copy() {
+        stored.getSpec().title = "Another";
+        stored = world.kube.client().resource(stored).update();
+        List<String> titles = new ArrayList<>();
+
+        step(change -> {
+            titles.add(change.getSpec().title);
+            return Look.waits(RequeueIntervals.IDLE);
+        });
+
+        assertThat(titles).containsExactly("Another");
+    }
+
+    @Test
+    void each_fresh_reconcile_reads_a_settings_object_once() {
+        ChangeReconciler reconciler = reconciler(any -> Look.AFRESH, () -> {
+            new ChangeContextLoader(ports).of(stored);
+            return RequeueIntervals.IDLE;
+        });
+
+        reconciler.step(stored);
+        reconciler.step(stored);
+
+        assertThat(requests)
+                .filteredOn(it -> it.endsWith("/infrastructurestacks/" + Shop.STACK))
+                .hasSize(2);
+    }
+}
