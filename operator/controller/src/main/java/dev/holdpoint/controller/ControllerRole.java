@@ -84,7 +84,7 @@ final class ControllerRole implements Role {
         successions.note(change);
         ControllerObservation seen = observer.observe(change);
         FlowDecision<Step> decision = Flow.decide(seen.snapshot(), clock.instant());
-        if (!(decision.step() instanceof Step.Waiting step)) {
+        if (!(decision.step() instanceof Step.Waiting step) || turns.costsPlace(change, seen.snapshot(), step)) {
             return Look.AFRESH;
         }
         Outcome outcome = ControllerPerformer.waiting(step, seen, clock.instant());

@@ -129,6 +129,20 @@ final class PlanTurns {
         }
     }
 
+    /** Whether this step would take the change's place or turn away. No later step gives that back, so cached facts must not decide it. */
+    synchronized boolean costsPlace(InfrastructureChange change, ControllerSnapshot seen, Step step) {
+        restore();
+        return find(change)
+                .map(slot -> slot.entry.state())
+                .filter(state -> switch (QueueNeed.of(seen, step)) {
+                    case JOIN, ENTER -> true;
+                    case KEEP -> false;
+                    case AFTER_APPLY -> !(state instanceof QueueEntry.AfterApply);
+                    case LEAVE -> !(state instanceof QueueEntry.Applying);
+                })
+                .isPresent();
+    }
+
     /** Updates the change's entry after a step. */
     synchronized void stepped(InfrastructureChange change, ControllerSnapshot seen, Step step, Outcome outcome) {
         restore();

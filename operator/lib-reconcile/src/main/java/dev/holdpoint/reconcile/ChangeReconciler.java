@@ -141,14 +141,12 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
         String task = "the reconcile of " + StepFailures.nameOf(cached);
         running.begin(task);
         try {
-            return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(ReadScope.afresh(() -> {
-                Duration again = next(cached);
-                for (int steps = 1; steps < MAX_STEPS && again.equals(RequeueIntervals.AT_ONCE); steps++) {
-                    running.begin(task);
-                    again = next(cached);
-                }
-                return again;
-            }));
+            Duration again = step(cached);
+            for (int steps = 1; steps < MAX_STEPS && again.equals(RequeueIntervals.AT_ONCE); steps++) {
+                running.begin(task);
+                again = step(cached);
+            }
+            return UpdateControl.<InfrastructureChange>noUpdate().rescheduleAfter(again);
         } finally {
             running.end(task);
         }

@@ -26,7 +26,7 @@ public final class ReadScope {
         }
     }
 
-    /** Runs one reconcile or one batch on the API server's facts. Each settings object is read at its first use. */
+    /** Runs one step or one batch on the API server's facts. Each settings object is read at its first use. */
     public static <T> T afresh(Supplier<T> decision) {
         return new ReadScope(false).run(decision);
     }
