@@ -1,0 +1,3 @@
+resource "terraform_data" "deployment" {
+  input = { memory = 512 }
+}

@@ -1,0 +1,3 @@
+module "checkout" {
+  source = "../../modules/service"
+}
