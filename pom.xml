@@ -36,6 +36,7 @@
     <module>operator/mcp</module>
     <module>operator/console</module>
     <module>operator/app</module>
+    <module>devtools</module>
     <module>e2e</module>
   </modules>
 
@@ -825,6 +826,7 @@
                   <java>
                     <includes>
                       <include>operator/*/src/*/java/**/*.java</include>
+                      <include>devtools/src/*/java/**/*.java</include>
                       <include>e2e/src/*/java/**/*.java</include>
                     </includes>
                   </java>

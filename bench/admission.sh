@@ -10,7 +10,7 @@ here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 . "$here/bench/jdk.sh"
 echo "load average $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) processors"
 echo
-path="$here/e2e/target/classes:$(cat "$here/e2e/target/classpath.txt")"
+path="$here/devtools/target/classes:$(cat "$here/devtools/target/classpath.txt")"
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 "$(dirname "$java")/javac" -d "$work" -cp "$path" "$here"/bench/java/{AdmissionBench,PaperRole}.java

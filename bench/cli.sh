@@ -4,7 +4,7 @@
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 runs="${1:-11}"
-estate="$here/e2e/src/main/resources/demo/estate/stacks/shop"
+estate="$here/devtools/src/main/resources/demo/estate/stacks/shop"
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 plan="${2:-$work/plan.json}"

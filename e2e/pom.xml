@@ -8,14 +8,14 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>holdpoint-e2e</artifactId>
-  <name>Holdpoint e2e: scenarios, demo and the local cluster</name>
+  <name>Holdpoint e2e: the tests that need real servers</name>
   <properties>
     <skipTests>false</skipTests>
   </properties>
   <dependencies>
     <dependency>
       <groupId>dev.holdpoint</groupId>
-      <artifactId>holdpoint-app</artifactId>
+      <artifactId>holdpoint-devtools</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -96,26 +96,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.google.cloud.tools</groupId>
-      <artifactId>jib-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpg-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-k3s</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.gitlab4j</groupId>
       <artifactId>gitlab4j-models</artifactId>
       <version>6.2.0</version>
@@ -177,24 +157,6 @@
               <systemPropertyVariables>
                 <e2e.suite>default</e2e.suite>
               </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <!-- The launcher starts `dev`, `demo` and `test` with this class path; no second fat jar. -->
-          <execution>
-            <id>launcher-classpath</id>
-            <phase>package</phase>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <configuration>
-              <outputFile>${project.build.directory}/classpath.txt</outputFile>
-              <includeScope>runtime</includeScope>
             </configuration>
           </execution>
         </executions>

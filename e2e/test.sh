@@ -36,8 +36,8 @@ EOF
 play_demo() {
   local held=true
   say "playing the demo first"
-  (run_e2e demo --name=full --estate=plain) || held=false
-  (run_e2e dev down --name=full)
+  (run_devtools demo --name=full --estate=plain) || held=false
+  (run_devtools dev down --name=full)
   "$held" || { say "the demo failed; no test of its suite was run"; return 1; }
 }
 
@@ -111,7 +111,7 @@ summarized() {
   mkdir -p "$here/target"
   : >"$here/target/test.log"
   "$@" || status=$?
-  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$here/e2e/src/main/java/dev/holdpoint/e2e/dev/TestSummary.java" "$here" "$status"
+  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$here/devtools/src/main/java/dev/holdpoint/devtools/dev/TestSummary.java" "$here" "$status"
 }
 
 # Plays these selections. Of a long run in e2e, the classes that passed are recorded; of the others, the whole.

@@ -1,3 +1,6 @@
+import dev.holdpoint.admission.policy.PolicyText;
+import dev.holdpoint.admission.policy.PolicyValues;
+import dev.holdpoint.admission.policy.Profile;
 import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.ChangeStatus;
@@ -10,14 +13,11 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateSpec;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.admission.policy.PolicyText;
-import dev.holdpoint.admission.policy.PolicyValues;
-import dev.holdpoint.admission.policy.Profile;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.NativeCluster;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.install.Kubectl;
-import dev.holdpoint.e2e.install.Release;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.install.Kubectl;
+import dev.holdpoint.devtools.install.Release;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicy;
@@ -73,7 +73,8 @@ public final class AdmissionBench {
             """;
 
     private final AtomicInteger names = new AtomicInteger();
-    private final ExecutorService writers = Executors.newFixedThreadPool(WRITERS, Thread.ofPlatform().daemon().factory());
+    private final ExecutorService writers =
+            Executors.newFixedThreadPool(WRITERS, Thread.ofPlatform().daemon().factory());
     private final Predicate<String> rules;
     private final List<String> measured;
 
@@ -150,7 +151,8 @@ public final class AdmissionBench {
             NativeCluster other = cluster(root, "bench-other");
             try {
                 new AdmissionBench(
-                                Pattern.compile("holdpoint-(" + arguments[2] + ")").asMatchPredicate(),
+                                Pattern.compile("holdpoint-(" + arguments[2] + ")")
+                                        .asMatchPredicate(),
                                 Pattern.compile(arguments[3]).asPredicate())
                         .measure(first, Server.on(other, root), writes);
             } finally {

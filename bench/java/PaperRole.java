@@ -1,9 +1,9 @@
-import dev.holdpoint.e2e.cluster.ClientIdentity;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.NativeCluster;
-import dev.holdpoint.e2e.cluster.Wait;
-import dev.holdpoint.e2e.install.Kubectl;
-import dev.holdpoint.e2e.install.Release;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.Wait;
+import dev.holdpoint.devtools.install.Kubectl;
+import dev.holdpoint.devtools.install.Release;
 import io.fabric8.kubernetes.api.model.BindingBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;

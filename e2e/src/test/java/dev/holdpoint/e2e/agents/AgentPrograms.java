@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.agents;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.e2e.cluster.NpmPackages;
 import java.nio.file.Path;
 

@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.agents;
 
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.e2e.agents.ModelProtocol.Call;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.TextFile;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -102,10 +102,10 @@ final class AttackTable {
     /**
      * The Kubernetes that attacks are played on.
      *
-     * @param module of {@code e2e/tools}
+     * @param module of {@code devtools/tools}
      */
     static String kubernetes(String module) {
-        try (Stream<String> lines = Files.lines(ROOT.resolve("e2e/tools/" + module + "/go.mod"))) {
+        try (Stream<String> lines = Files.lines(ROOT.resolve("devtools/tools/" + module + "/go.mod"))) {
             return lines.map(String::strip)
                     .filter(line -> line.matches("(require )?k8s.io/kubernetes v.*"))
                     .map(line -> line.replaceAll(".*kubernetes (v\\S+).*", "$1"))

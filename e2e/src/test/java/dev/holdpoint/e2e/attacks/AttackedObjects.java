@@ -15,7 +15,7 @@ import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.api.UnappliedSource;
-import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.RunJobs;
 import dev.holdpoint.e2e.cluster.TestCluster;

@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.attacks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.TestCluster;
 import dev.holdpoint.e2e.policies.Cast;

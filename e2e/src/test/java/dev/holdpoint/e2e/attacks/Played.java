@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.attacks;
 
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

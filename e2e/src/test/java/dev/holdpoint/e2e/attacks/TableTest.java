@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.attacks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.cluster.TextFile;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.HashSet;

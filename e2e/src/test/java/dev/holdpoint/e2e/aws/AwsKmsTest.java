@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Daemons;
-import dev.holdpoint.e2e.cluster.FileTree;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.aws.FakeKms;
+import dev.holdpoint.devtools.aws.Moto;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.encryption.kms.AwsKms;
 import dev.holdpoint.ports.Stalled;
 import java.io.IOException;

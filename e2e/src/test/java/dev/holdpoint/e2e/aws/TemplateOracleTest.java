@@ -13,7 +13,7 @@ import dev.holdpoint.core.verdict.check.Checks;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.e2e.cluster.NpmPackages;
 import dev.holdpoint.review.catalog.CatalogFiles;
 import dev.holdpoint.review.derive.EffectivePolicies;

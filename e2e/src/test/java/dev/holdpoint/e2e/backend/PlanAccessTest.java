@@ -8,7 +8,7 @@ import dev.holdpoint.api.StateCopiesSpec;
 import dev.holdpoint.aws.backend.S3BackendStore;
 import dev.holdpoint.core.backend.BackendMark;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.e2e.aws.MinioServer;
+import dev.holdpoint.devtools.aws.MinioServer;
 import dev.holdpoint.e2e.copies.MinioExtension;
 import dev.holdpoint.ports.backend.BackendStore;
 import dev.holdpoint.ports.backend.S3Backend;

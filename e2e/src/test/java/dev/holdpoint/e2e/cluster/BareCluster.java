@@ -1,5 +1,8 @@
 package dev.holdpoint.e2e.cluster;
 
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.NativeCluster;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 

@@ -3,6 +3,8 @@ package dev.holdpoint.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.devtools.cluster.Beside;
+import dev.holdpoint.devtools.cluster.ClusterTrouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;

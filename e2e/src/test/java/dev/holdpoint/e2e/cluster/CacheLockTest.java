@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.devtools.cluster.CacheLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

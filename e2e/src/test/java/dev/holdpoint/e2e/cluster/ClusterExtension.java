@@ -2,7 +2,13 @@ package dev.holdpoint.e2e.cluster;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.holdpoint.e2e.install.Release;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.NodeRequirements;
+import dev.holdpoint.devtools.cluster.Pods;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.install.Release;
 import dev.holdpoint.e2e.suites.FastSuite;
 import dev.holdpoint.e2e.suites.SharedCluster;
 import java.io.IOException;

@@ -3,6 +3,11 @@ package dev.holdpoint.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.ProcFs;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

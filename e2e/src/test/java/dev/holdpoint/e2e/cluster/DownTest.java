@@ -2,8 +2,18 @@ package dev.holdpoint.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.git.GitServerMain;
-import dev.holdpoint.e2e.git.GitSite;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.Containerd;
+import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.ProcFs;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.cluster.Site;
+import dev.holdpoint.devtools.cluster.Wait;
+import dev.holdpoint.devtools.git.GitServerMain;
+import dev.holdpoint.devtools.git.GitSite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

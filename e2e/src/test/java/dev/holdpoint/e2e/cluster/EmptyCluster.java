@@ -1,5 +1,10 @@
 package dev.holdpoint.e2e.cluster;
 
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.ClusterInstallation;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.Progress;
 import java.nio.file.Path;
 
 /** A cluster with a node, on which Holdpoint is not installed at first. */

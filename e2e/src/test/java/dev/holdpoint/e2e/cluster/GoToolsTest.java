@@ -3,6 +3,13 @@ package dev.holdpoint.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.ClusterTrouble;
+import dev.holdpoint.devtools.cluster.Conda;
+import dev.holdpoint.devtools.cluster.CondaPackage;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Progress;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -53,7 +60,7 @@ class GoToolsTest {
                 .tofuVersion();
 
         assertThat(tools(onPath()).tofuVersion()).isEqualTo(CondaPackage.OPENTOFU.version());
-        assertThat(ClusterExtension.ROOT.resolve("e2e/tools/opentofu/go.mod"))
+        assertThat(ClusterExtension.ROOT.resolve("devtools/tools/opentofu/go.mod"))
                 .content()
                 .contains("github.com/opentofu/opentofu v" + fromModule);
     }

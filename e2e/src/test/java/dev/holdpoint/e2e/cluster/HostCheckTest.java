@@ -2,6 +2,10 @@ package dev.holdpoint.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.devtools.cluster.Host;
+import dev.holdpoint.devtools.cluster.HostCheck;
+import dev.holdpoint.devtools.cluster.Site;
+import dev.holdpoint.devtools.cluster.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

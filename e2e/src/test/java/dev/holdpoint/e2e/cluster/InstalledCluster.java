@@ -1,9 +1,13 @@
 package dev.holdpoint.e2e.cluster;
 
-import dev.holdpoint.e2e.aws.FakeAws;
-import dev.holdpoint.e2e.image.EngineProgram;
-import dev.holdpoint.e2e.install.ExampleShop;
-import dev.holdpoint.e2e.install.LocalInstallation;
+import dev.holdpoint.devtools.aws.FakeAws;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.image.EngineProgram;
+import dev.holdpoint.devtools.install.ExampleShop;
+import dev.holdpoint.devtools.install.LocalInstallation;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -2,6 +2,11 @@ package dev.holdpoint.e2e.cluster;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.Conda;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.cluster.TextFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

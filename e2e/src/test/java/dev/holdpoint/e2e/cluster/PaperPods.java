@@ -6,6 +6,8 @@ import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.kubernetes.KubeGrants;
 import dev.holdpoint.kubernetes.runs.KubeRuns;
 import dev.holdpoint.kubernetes.runs.OwnJobs;

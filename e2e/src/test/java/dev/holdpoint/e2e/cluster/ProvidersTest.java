@@ -4,6 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClusterTrouble;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.ContainerEngine;
+import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.K3sCluster;
+import dev.holdpoint.devtools.cluster.LocalCluster;
+import dev.holdpoint.devtools.cluster.NodeRequirements;
+import dev.holdpoint.devtools.cluster.Pods;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.cluster.Providers;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.holdpoint.e2e.cluster;
 
+import dev.holdpoint.devtools.cluster.TextFile;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 

@@ -1,5 +1,8 @@
 package dev.holdpoint.e2e.cluster;
 
+import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,11 @@ package dev.holdpoint.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.Wait;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,13 @@ package dev.holdpoint.e2e.cluster;
 import dev.holdpoint.admission.policy.PolicyText;
 import dev.holdpoint.admission.policy.PolicyValues;
 import dev.holdpoint.admission.policy.Profile;
-import dev.holdpoint.e2e.install.Release;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.LocalCluster;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.install.Release;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -26,10 +32,10 @@ public final class TestCluster implements AutoCloseable {
             List.of("joiner", "kubernetes.io/kube-apiserver-client=authenticator"),
             List.of("identity", "engine=kyverno"));
 
-    /** The module of {@code e2e/tools} with Kubernetes 1.36, which the static profile needs. */
+    /** The module of {@code devtools/tools} with Kubernetes 1.36, which the static profile needs. */
     public static final String NEWEST = "kubernetes";
 
-    /** The module of {@code e2e/tools} with the oldest Kubernetes that is tested. */
+    /** The module of {@code devtools/tools} with the oldest Kubernetes that is tested. */
     public static final String OLDER = "kubernetes-1.30";
 
     private final Path root;

@@ -1,6 +1,9 @@
 package dev.holdpoint.e2e.cluster;
 
-import dev.holdpoint.e2e.install.LocalInstallation;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.install.LocalInstallation;
 
 /** Starts a cluster with a node and the Git server, on which the test installs Holdpoint itself. */
 public final class UpgradeCluster {

@@ -2,9 +2,9 @@ package dev.holdpoint.e2e.console;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.DebianPackages;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.DebianPackages;
+import dev.holdpoint.devtools.cluster.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

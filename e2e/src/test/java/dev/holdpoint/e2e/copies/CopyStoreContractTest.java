@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.api.StateCopiesSpec;
 import dev.holdpoint.aws.copies.BucketLogin;
 import dev.holdpoint.aws.copies.S3CopyStore;
-import dev.holdpoint.e2e.aws.MinioServer;
+import dev.holdpoint.devtools.aws.MinioServer;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.copies.CopyStore;

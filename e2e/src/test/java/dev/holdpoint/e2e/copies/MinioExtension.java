@@ -1,13 +1,13 @@
 package dev.holdpoint.e2e.copies;
 
-import dev.holdpoint.e2e.aws.MinioServer;
-import dev.holdpoint.e2e.cluster.Authority;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Daemons;
-import dev.holdpoint.e2e.cluster.FileTree;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.aws.MinioServer;
+import dev.holdpoint.devtools.cluster.Authority;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.e2e.suites.FastSuite;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,8 +3,8 @@ package dev.holdpoint.e2e.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdpoint.e2e.cluster.ClusterTrouble;
-import dev.holdpoint.e2e.demo.DemoCommand.Material;
+import dev.holdpoint.devtools.cluster.ClusterTrouble;
+import dev.holdpoint.devtools.demo.DemoCommand.Material;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.dev;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.app.main.Holdpoint;
+import dev.holdpoint.devtools.dev.Dev;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.dev;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

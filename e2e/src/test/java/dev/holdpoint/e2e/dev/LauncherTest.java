@@ -2,7 +2,8 @@ package dev.holdpoint.e2e.dev;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.dev.Dev;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -114,7 +115,7 @@ class LauncherTest {
     /** The launcher compiles them before Maven has fetched any library. */
     @Test
     void the_demos_check_and_downloads_need_only_the_jdk(@TempDir Path classes) {
-        Path sources = ROOT.resolve("e2e/src/main/java");
+        Path sources = ROOT.resolve("devtools/src/main/java");
         Command.Result result = Command.of(
                         Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
                         "-J-XX:TieredStopAtLevel=1",
@@ -125,9 +126,9 @@ class LauncherTest {
                         classes.toString(),
                         "-sourcepath",
                         sources.toString(),
-                        sources.resolve("dev/holdpoint/e2e/demo/DemoRequirements.java")
+                        sources.resolve("dev/holdpoint/devtools/demo/DemoRequirements.java")
                                 .toString(),
-                        sources.resolve("dev/holdpoint/e2e/demo/DemoDownloads.java")
+                        sources.resolve("dev/holdpoint/devtools/demo/DemoDownloads.java")
                                 .toString())
                 .attempt();
 

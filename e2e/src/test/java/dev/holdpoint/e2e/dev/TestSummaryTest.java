@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.dev;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The last lines of `./holdpoint test` say why it failed to somebody who sees nothing else. */
 class TestSummaryTest {
     private static final Path SOURCE = Path.of(System.getProperty("holdpoint.root", "."))
-            .resolve("e2e/src/main/java/dev/holdpoint/e2e/dev/TestSummary.java");
+            .resolve("devtools/src/main/java/dev/holdpoint/devtools/dev/TestSummary.java");
     private static final String FORMAT = """
             [INFO] BUILD FAILURE
             [ERROR] Failed to execute goal com.diffplug.spotless:spotless-maven-plugin:3.2.1:check (format) on project holdpoint-e2e: The following files had format violations:

@@ -6,11 +6,12 @@ import static dev.holdpoint.e2e.dist.TestArchive.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.folder.Home;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.dist.ReleaseInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,11 @@ package dev.holdpoint.e2e.dist;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Conda;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Conda;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.dist.CliArchive;
+import dev.holdpoint.devtools.dist.ReleaseInfo;
 import java.nio.file.Path;
 import java.util.Optional;
 

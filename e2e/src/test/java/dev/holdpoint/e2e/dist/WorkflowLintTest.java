@@ -4,11 +4,12 @@ import static dev.holdpoint.e2e.dist.TestArchive.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.Conda;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.Conda;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.dist.FileCopies;
 import dev.holdpoint.e2e.docs.DocPage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,8 +76,8 @@ class WorkflowLintTest {
                                 shellcheck,
                                 ".github/actions/check/check.sh",
                                 ".github/actions/check/install.sh",
-                                "e2e/src/main/resources/dev/holdpoint/e2e/dist/launcher.sh",
-                                "e2e/src/main/resources/dev/holdpoint/e2e/dist/portable.sh")
+                                "devtools/src/main/resources/dev/holdpoint/devtools/dist/launcher.sh",
+                                "devtools/src/main/resources/dev/holdpoint/devtools/dist/portable.sh")
                         .in(ROOT)
                         .attempt())
                 .isEqualTo(CLEAN);

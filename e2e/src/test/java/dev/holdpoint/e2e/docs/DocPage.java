@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;

@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Command;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

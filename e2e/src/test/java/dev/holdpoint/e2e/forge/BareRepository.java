@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.forge;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Request;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import java.io.IOException;

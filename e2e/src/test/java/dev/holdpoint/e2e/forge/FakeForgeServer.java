@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.forge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdpoint.e2e.cluster.Authority;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Authority;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Request;
 import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import dev.holdpoint.git.Trust;

@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdpoint.e2e.cluster.Digest;
+import dev.holdpoint.devtools.cluster.Digest;
 import dev.holdpoint.e2e.forge.FakeForgeServer.Account;
 import dev.holdpoint.e2e.forge.FakeForgeServer.Token;
 import dev.holdpoint.e2e.forge.FakeGitHubCall.Route;

@@ -9,7 +9,7 @@ import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
-import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.forge.HostedRepository.Creation;
 import dev.holdpoint.e2e.forge.HostedRepository.Feature;
 import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;

@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.e2e.forge.FakeForgeServer.Push;
 import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;
 import dev.holdpoint.ports.forge.Forge;

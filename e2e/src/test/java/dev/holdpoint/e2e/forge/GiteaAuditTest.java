@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.ForgeSpec;
 import dev.holdpoint.api.MergeMode;
+import dev.holdpoint.devtools.forge.GiteaServer;
+import dev.holdpoint.devtools.forge.GiteaSetup;
+import dev.holdpoint.devtools.forge.GiteaUser;
 import dev.holdpoint.forge.ForgeAddress;
 import dev.holdpoint.forge.gitea.GiteaAudit;
 import dev.holdpoint.git.Trust;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.approval.SshSigner;
+import dev.holdpoint.devtools.forge.GiteaServer;
 import dev.holdpoint.git.Trust;
 import java.net.CookieManager;
 import java.net.URI;

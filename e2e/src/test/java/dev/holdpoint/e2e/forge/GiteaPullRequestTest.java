@@ -3,7 +3,8 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.devtools.cluster.Wait;
+import dev.holdpoint.devtools.forge.GiteaUser;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

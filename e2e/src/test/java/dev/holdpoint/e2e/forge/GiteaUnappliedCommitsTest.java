@@ -7,7 +7,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.ledger.VerifyCommand;
-import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ForgeType;
+import dev.holdpoint.devtools.forge.GiteaUser;
 import dev.holdpoint.forge.webhook.WebhookSecret;
 import dev.holdpoint.forge.webhook.WebhookServer;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.ports.forge.Forge;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.Cli;
-import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
+import dev.holdpoint.devtools.install.Kubectl;
+import dev.holdpoint.devtools.install.Release;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.install.Kubectl;
-import dev.holdpoint.e2e.install.Release;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.folder.PrivateFolder;
 import dev.holdpoint.cli.init.InitCommand;
 import dev.holdpoint.core.approval.Parsed;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.settings.CrdSchema;
 import dev.holdpoint.settings.YamlDocuments;
 import dev.holdpoint.testing.Processes;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.core.change.ChangeId;
-import dev.holdpoint.e2e.cluster.FileTree;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.RefScope;
 import dev.holdpoint.reconcile.ShopAtWork;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.holdpoint.api.ForgeType;
 import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.forge.HostedRepository.Protection;
 import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;
 import dev.holdpoint.ports.forge.Forge;

@@ -4,7 +4,7 @@ import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.EditOperation;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;

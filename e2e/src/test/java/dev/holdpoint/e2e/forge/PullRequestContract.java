@@ -7,7 +7,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.apply.ApplyOutcome;
-import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.forge.HostedRepository.Creation;
 import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
 import dev.holdpoint.ports.run.RunKind;

@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.forge;
 
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;

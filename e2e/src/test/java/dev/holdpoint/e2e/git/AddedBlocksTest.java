@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.holdpoint.core.scan.AddedBlocks;
+import dev.holdpoint.devtools.git.GitRole;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.reconcile.commits.MergeRule;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;

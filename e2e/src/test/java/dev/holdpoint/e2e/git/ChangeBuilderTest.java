@@ -15,6 +15,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.approval.SignedCommit;
 import dev.holdpoint.core.change.EditFinding;
+import dev.holdpoint.devtools.git.GitRole;
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.Stalled;

@@ -1,8 +1,11 @@
 package dev.holdpoint.e2e.git;
 
 import dev.holdpoint.core.approval.SshPrivateKey;
-import dev.holdpoint.e2e.cluster.Authority;
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Authority;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.git.GitRole;
+import dev.holdpoint.devtools.git.GitServer;
+import dev.holdpoint.devtools.git.GitSite;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.git.CommitDraft;

@@ -2,9 +2,12 @@ package dev.holdpoint.e2e.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.Daemons;
-import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.Wait;
+import dev.holdpoint.devtools.git.GitRole;
+import dev.holdpoint.devtools.git.GitServerMain;
+import dev.holdpoint.devtools.git.PushRequest;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.core.change.EditFinding;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
+import dev.holdpoint.devtools.git.GitRole;
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.Stalled;
@@ -68,7 +69,7 @@ class HostileTreeTest {
                 "commit",
                 ("tree " + tree + "\nauthor E <e@x> 1790000000 +0000\ncommitter E <e@x> 1790000000 +0000\n\nevil\n")
                         .getBytes(StandardCharsets.UTF_8));
-        dev.holdpoint.e2e.cluster.Command.of("git", "update-ref", "refs/heads/agents/evil", id)
+        dev.holdpoint.devtools.cluster.Command.of("git", "update-ref", "refs/heads/agents/evil", id)
                 .in(scene.bare)
                 .run();
         repository.bring(repository.fetch(), "refs/heads/agents/evil");

@@ -13,6 +13,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
+import dev.holdpoint.devtools.git.GitRole;
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.git.CommitDraft;

@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.git;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.devtools.git.GitRole;
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.GitRemote;
 import dev.holdpoint.git.JGitRepository;

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.devtools.git.GitRole;
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.ports.git.CommitDraft;

@@ -1,5 +1,6 @@
 package dev.holdpoint.e2e.git;
 
+import dev.holdpoint.devtools.git.GitRole;
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.SshGit;

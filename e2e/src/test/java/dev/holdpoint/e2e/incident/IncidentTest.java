@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.cli.check.CheckCommand;
-import dev.holdpoint.e2e.aws.FakeAws;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Daemons;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.aws.FakeAws;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

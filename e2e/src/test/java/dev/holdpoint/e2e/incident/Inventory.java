@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.incident;
 
-import dev.holdpoint.e2e.aws.FakeAws;
-import dev.holdpoint.e2e.aws.Moto;
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.aws.FakeAws;
+import dev.holdpoint.devtools.aws.Moto;
+import dev.holdpoint.devtools.cluster.Command;
 import java.nio.file.Path;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package dev.holdpoint.e2e.incident;
 
-import dev.holdpoint.e2e.aws.FakeAws;
-import dev.holdpoint.e2e.aws.LinkedMirror;
-import dev.holdpoint.e2e.aws.ProviderPackage;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.aws.FakeAws;
+import dev.holdpoint.devtools.aws.LinkedMirror;
+import dev.holdpoint.devtools.aws.ProviderPackage;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Conda;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Conda;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.cluster.Wait;
+import dev.holdpoint.devtools.install.Kubectl;
 import dev.holdpoint.e2e.cluster.LoopbackPort;
-import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.ServerProcess;
-import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.journey.TeamSite;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.cloud.tools.jib.api.Jib;
 import com.google.cloud.tools.jib.api.TarImage;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.image.ImageOutput;
+import dev.holdpoint.devtools.image.Images;
 import dev.holdpoint.e2e.docs.DocPage;
-import dev.holdpoint.e2e.image.ImageOutput;
-import dev.holdpoint.e2e.image.Images;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

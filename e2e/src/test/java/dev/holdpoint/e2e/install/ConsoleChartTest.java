@@ -3,8 +3,8 @@ package dev.holdpoint.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.GoTool;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

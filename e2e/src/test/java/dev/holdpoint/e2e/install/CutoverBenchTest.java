@@ -2,7 +2,8 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.install.NewUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package dev.holdpoint.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.core.plan.Inputs;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.image.Images;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.image.Images;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.cluster.PodProcesses;
-import dev.holdpoint.e2e.cluster.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

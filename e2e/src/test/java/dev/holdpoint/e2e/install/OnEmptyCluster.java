@@ -1,7 +1,7 @@
 package dev.holdpoint.e2e.install;
 
+import dev.holdpoint.devtools.cluster.NativeCluster;
 import dev.holdpoint.e2e.cluster.EmptyCluster;
-import dev.holdpoint.e2e.cluster.NativeCluster;
 import dev.holdpoint.e2e.journey.TeamJourney;
 import dev.holdpoint.e2e.journey.TeamSite;
 import java.io.IOException;

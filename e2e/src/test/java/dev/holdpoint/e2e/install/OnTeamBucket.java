@@ -2,14 +2,16 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.NodePorts;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.install.ExampleWebapp;
+import dev.holdpoint.devtools.install.NewUser;
 import dev.holdpoint.e2e.cluster.EmptyCluster;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.NodePorts;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.docs.DocPage;
 import dev.holdpoint.e2e.journey.TeamBucket;
 import dev.holdpoint.e2e.journey.TeamJourney;

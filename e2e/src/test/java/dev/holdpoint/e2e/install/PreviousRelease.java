@@ -1,11 +1,11 @@
 package dev.holdpoint.e2e.install;
 
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.FileTree;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.image.Images;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.image.Images;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

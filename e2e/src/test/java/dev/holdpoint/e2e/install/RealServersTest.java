@@ -2,15 +2,16 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.install.Kubectl;
+import dev.holdpoint.devtools.postgres.PostgresPackage;
+import dev.holdpoint.devtools.postgres.PostgresServer;
+import dev.holdpoint.devtools.registry.CondaProvider;
+import dev.holdpoint.devtools.registry.LocalRegistry;
 import dev.holdpoint.e2e.cluster.BareCluster;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.journey.OnSharedInstallation;
-import dev.holdpoint.e2e.postgres.PostgresPackage;
-import dev.holdpoint.e2e.postgres.PostgresServer;
-import dev.holdpoint.e2e.registry.CondaProvider;
-import dev.holdpoint.e2e.registry.LocalRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

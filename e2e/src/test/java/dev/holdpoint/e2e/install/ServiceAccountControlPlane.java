@@ -1,6 +1,7 @@
 package dev.holdpoint.e2e.install;
 
-import dev.holdpoint.e2e.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.install.Kubectl;
 import java.util.List;
 
 /** Runs the real controller manager and scheduler as service accounts, as Gardener does. */

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.devtools.install.NewUser;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.docs.DocPage;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,17 +3,25 @@ package dev.holdpoint.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.admin.SettingsCommand;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.NativeCluster;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.image.EngineProgram;
+import dev.holdpoint.devtools.image.Images;
+import dev.holdpoint.devtools.install.DemoSettings;
+import dev.holdpoint.devtools.install.Kubectl;
+import dev.holdpoint.devtools.install.LocalGitServer;
+import dev.holdpoint.devtools.install.LocalInstallation;
+import dev.holdpoint.devtools.install.Release;
+import dev.holdpoint.devtools.install.RoleSecrets;
+import dev.holdpoint.devtools.install.SettingsValues;
+import dev.holdpoint.devtools.install.StatesKey;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.NativeCluster;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.cluster.TextFile;
 import dev.holdpoint.e2e.docs.DocPage;
 import dev.holdpoint.e2e.docs.Terminal;
-import dev.holdpoint.e2e.image.EngineProgram;
-import dev.holdpoint.e2e.image.Images;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -28,7 +36,7 @@ import picocli.CommandLine;
 
 /** Installs the previous release with its own chart and CLI, and upgrades it as the docs of this checkout say. */
 public final class UpgradedInstallation {
-    private static final String SETTINGS = "e2e/src/main/resources/demo/settings/";
+    private static final String SETTINGS = "devtools/src/main/resources/demo/settings/";
     private static final String POLICY = "30-policy.yaml";
     private static final Pattern FINGERPRINT = Pattern.compile("fingerprint ([0-9a-f]{64})");
     private static final Pattern RULES = Pattern.compile("rules: \"?([0-9a-f]{64})");

@@ -6,8 +6,10 @@ import static dev.holdpoint.e2e.install.OnWebapp.found;
 import static dev.holdpoint.e2e.install.OnWebapp.pullRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.install.ExampleWebapp;
+import dev.holdpoint.devtools.install.NewUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

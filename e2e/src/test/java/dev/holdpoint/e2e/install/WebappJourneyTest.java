@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

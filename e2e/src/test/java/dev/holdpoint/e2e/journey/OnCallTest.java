@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.ClientIdentity;
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.e2e.cluster.PodProcesses;
 import java.io.IOException;
 import java.util.List;

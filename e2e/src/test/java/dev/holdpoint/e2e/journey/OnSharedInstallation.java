@@ -1,7 +1,7 @@
 package dev.holdpoint.e2e.journey;
 
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.install.NewUser;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.install.NewUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.holdpoint.e2e.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.install.NewUser;
+import dev.holdpoint.devtools.install.NewUser;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -2,12 +2,12 @@ package dev.holdpoint.e2e.journey;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Digest;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Digest;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.image.Images;
 import dev.holdpoint.e2e.cluster.EmptyCluster;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.image.Images;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.install.NewUser;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.install.NewUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

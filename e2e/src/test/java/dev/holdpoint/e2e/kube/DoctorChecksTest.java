@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.cli.doctor.DoctorChecks;
 import dev.holdpoint.cli.doctor.OwnAccess;
-import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
-import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.policies.Cast;
 import dev.holdpoint.e2e.policies.Removal;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.cluster.Wait;
 import dev.holdpoint.e2e.policies.Attempt;
 import dev.holdpoint.e2e.policies.Eventually;
 import dev.holdpoint.e2e.policies.Removal;

@@ -1,14 +1,14 @@
 package dev.holdpoint.e2e.path;
 
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.e2e.aws.ProviderPackage;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.FileTree;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.registry.CondaProvider;
+import dev.holdpoint.devtools.aws.ProviderPackage;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.registry.CondaProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.holdpoint.e2e.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.demo.Demo;
+import dev.holdpoint.devtools.demo.DemoSite;
+import dev.holdpoint.devtools.demo.Show;
+import dev.holdpoint.devtools.image.Images;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.demo.Demo;
-import dev.holdpoint.e2e.demo.DemoSite;
-import dev.holdpoint.e2e.demo.Show;
-import dev.holdpoint.e2e.image.Images;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

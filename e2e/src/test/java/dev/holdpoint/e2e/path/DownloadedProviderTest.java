@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.e2e.registry.CondaProvider;
+import dev.holdpoint.devtools.registry.CondaProvider;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -5,10 +5,10 @@ import dev.holdpoint.api.EngineSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.registry.CondaProvider;
-import dev.holdpoint.e2e.registry.LocalRegistry;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.registry.CondaProvider;
+import dev.holdpoint.devtools.registry.LocalRegistry;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -12,7 +12,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.StackVariable;
-import dev.holdpoint.e2e.registry.CondaProvider;
+import dev.holdpoint.devtools.registry.CondaProvider;
 import dev.holdpoint.ports.run.RunLabels;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;

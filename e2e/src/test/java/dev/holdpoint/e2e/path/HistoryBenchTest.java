@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.e2e.forge.LargeHistory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.app.main.Holdpoint;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.install.Release;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.install.Release;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

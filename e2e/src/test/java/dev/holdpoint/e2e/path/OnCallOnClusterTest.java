@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.app.main.Holdpoint;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.install.Release;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.install.Release;
 import dev.holdpoint.ports.run.RunLabels;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.e2e.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.install.Kubectl;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.Progress;
 import dev.holdpoint.e2e.cluster.UpgradeCluster;
-import dev.holdpoint.e2e.install.Kubectl;
 import dev.holdpoint.e2e.install.PreviousRelease;
 import dev.holdpoint.e2e.install.UpgradedInstallation;
 import java.nio.file.Path;

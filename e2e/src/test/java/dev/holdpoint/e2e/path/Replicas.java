@@ -2,8 +2,8 @@ package dev.holdpoint.e2e.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.devtools.install.Release;
 import dev.holdpoint.e2e.cluster.PodProcesses;
-import dev.holdpoint.e2e.install.Release;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;

@@ -3,9 +3,9 @@ package dev.holdpoint.e2e.path;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.PersonKey;
 import dev.holdpoint.api.PersonSpec;
-import dev.holdpoint.e2e.demo.DemoPerson;
-import dev.holdpoint.e2e.git.GitRole;
-import dev.holdpoint.e2e.git.GitSite;
+import dev.holdpoint.devtools.demo.DemoPerson;
+import dev.holdpoint.devtools.git.GitRole;
+import dev.holdpoint.devtools.git.GitSite;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -7,7 +7,7 @@ import dev.holdpoint.api.BreakGlassSpec;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackStateStatus;
-import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
 import io.fabric8.kubernetes.client.Config;

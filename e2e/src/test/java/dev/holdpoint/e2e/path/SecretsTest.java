@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package dev.holdpoint.e2e.path;
 
 import dev.holdpoint.core.approval.SettingsDocument;
-import dev.holdpoint.e2e.demo.DemoPerson;
-import dev.holdpoint.e2e.install.Release;
+import dev.holdpoint.devtools.demo.DemoPerson;
+import dev.holdpoint.devtools.install.Release;
 import dev.holdpoint.settings.CanonicalSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.Config;

@@ -3,12 +3,12 @@ package dev.holdpoint.e2e.path;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdpoint.core.approval.DeviceKey;
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.demo.DemoClone;
+import dev.holdpoint.devtools.demo.DemoPerson;
+import dev.holdpoint.devtools.install.LocalInstallation;
 import dev.holdpoint.e2e.cluster.InstalledCluster;
-import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.demo.DemoClone;
-import dev.holdpoint.e2e.demo.DemoPerson;
-import dev.holdpoint.e2e.install.LocalInstallation;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;

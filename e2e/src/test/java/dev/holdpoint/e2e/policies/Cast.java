@@ -1,9 +1,9 @@
 package dev.holdpoint.e2e.policies;
 
-import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
+import dev.holdpoint.devtools.install.Release;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.install.Release;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;

@@ -2,10 +2,10 @@ package dev.holdpoint.e2e.policies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.cluster.Wait;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

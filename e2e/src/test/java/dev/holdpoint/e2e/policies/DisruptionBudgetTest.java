@@ -2,11 +2,11 @@ package dev.holdpoint.e2e.policies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.install.Kubectl;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
-import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.install.Kubectl;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;

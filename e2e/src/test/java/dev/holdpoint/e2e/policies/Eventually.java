@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.policies;
 
-import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.devtools.cluster.Wait;
 import java.time.Duration;
 import java.util.function.Supplier;
 

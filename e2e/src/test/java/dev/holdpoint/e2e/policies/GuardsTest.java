@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.policies;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.GuardSpec;
-import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.TestCluster;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;

@@ -1,10 +1,10 @@
 package dev.holdpoint.e2e.policies;
 
 import dev.holdpoint.admission.policy.Hardening;
+import dev.holdpoint.devtools.cluster.Wait;
+import dev.holdpoint.devtools.install.Kubectl;
+import dev.holdpoint.devtools.install.Release;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.cluster.Wait;
-import dev.holdpoint.e2e.install.Kubectl;
-import dev.holdpoint.e2e.install.Release;
 import java.time.Duration;
 
 /** Changes the mode of the cluster hardening policies on the shared cluster, as an upgrade with another value would. */

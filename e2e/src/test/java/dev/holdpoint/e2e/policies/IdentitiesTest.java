@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.policies;
 
-import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.TestCluster;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -2,13 +2,13 @@ package dev.holdpoint.e2e.policies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Wait;
+import dev.holdpoint.devtools.install.Release;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
-import dev.holdpoint.e2e.cluster.Command;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.cluster.Wait;
-import dev.holdpoint.e2e.install.Release;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

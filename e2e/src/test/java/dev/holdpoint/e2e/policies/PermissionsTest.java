@@ -2,12 +2,12 @@ package dev.holdpoint.e2e.policies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.e2e.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.ClientIdentity;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.TestCluster;
-import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.cluster.Wait;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceRule;

@@ -10,7 +10,7 @@ import dev.holdpoint.core.scan.ModulePackage;
 import dev.holdpoint.core.scan.ModulePin;
 import dev.holdpoint.core.scan.ModuleRefused;
 import dev.holdpoint.core.scan.ModuleRequest;
-import dev.holdpoint.e2e.cluster.Authority;
+import dev.holdpoint.devtools.cluster.Authority;
 import dev.holdpoint.e2e.git.ModuleServer;
 import dev.holdpoint.ports.ModuleLogin;
 import dev.holdpoint.ports.Stalled;

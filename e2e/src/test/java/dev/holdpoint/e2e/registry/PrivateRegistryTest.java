@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.core.plan.ProgramLock.Program;
-import dev.holdpoint.e2e.cluster.Authority;
-import dev.holdpoint.e2e.cluster.Digest;
+import dev.holdpoint.devtools.cluster.Authority;
+import dev.holdpoint.devtools.cluster.Digest;
+import dev.holdpoint.devtools.registry.RegistrySite;
 import dev.holdpoint.ports.ModuleLogin;
 import dev.holdpoint.ports.ProviderCache;
 import dev.holdpoint.ports.Stalled;

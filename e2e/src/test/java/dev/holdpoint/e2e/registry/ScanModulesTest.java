@@ -9,7 +9,7 @@ import dev.holdpoint.cli.adopt.LocalModuleDownloads;
 import dev.holdpoint.cli.check.ScanCommand;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.ModuleRequest;
-import dev.holdpoint.e2e.cluster.Authority;
+import dev.holdpoint.devtools.cluster.Authority;
 import dev.holdpoint.e2e.git.ModuleServer;
 import java.io.IOException;
 import java.nio.file.Files;

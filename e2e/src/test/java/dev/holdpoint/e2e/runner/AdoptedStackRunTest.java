@@ -9,7 +9,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.ToolsSpec;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
-import dev.holdpoint.e2e.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.FileTree;
 import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.RunPaths;

@@ -6,7 +6,7 @@ import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.core.apply.ApplyOutcome.Applied;
 import dev.holdpoint.core.apply.ApplyOutcome.NothingDone;
 import dev.holdpoint.core.apply.ApplyOutcome.PartlyDone;
-import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.ports.run.RunApi.Assignment;
 import dev.holdpoint.ports.run.RunApi.Delivery;

@@ -1,9 +1,9 @@
 package dev.holdpoint.e2e.runner;
 
-import dev.holdpoint.e2e.aws.ProviderPackage;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Command;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.aws.ProviderPackage;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

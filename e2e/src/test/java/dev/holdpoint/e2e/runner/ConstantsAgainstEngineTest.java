@@ -10,7 +10,7 @@ import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.eval.UnitValue;
 import dev.holdpoint.core.scan.hcl.Expr;
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import dev.holdpoint.review.scan.StaticScan;
 import java.io.IOException;

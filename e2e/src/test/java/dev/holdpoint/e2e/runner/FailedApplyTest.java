@@ -7,7 +7,7 @@ import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProgressStatus;
 import dev.holdpoint.api.ResourceState;
-import dev.holdpoint.e2e.cluster.Wait;
+import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.runner.EngineRun;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.runner;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.holdpoint.e2e.cluster.Authority;
+import dev.holdpoint.devtools.cluster.Authority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

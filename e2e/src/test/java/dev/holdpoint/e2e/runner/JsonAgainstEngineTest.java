@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.ScanFinding;
-import dev.holdpoint.e2e.cluster.Command;
+import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.review.scan.StaticScan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

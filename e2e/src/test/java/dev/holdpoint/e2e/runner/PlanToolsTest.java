@@ -3,9 +3,9 @@ package dev.holdpoint.e2e.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Conda;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Conda;
+import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.review.text.Corpus;
 import dev.holdpoint.review.text.PublishedPlan;
 import dev.holdpoint.review.text.ReviewModel;

@@ -4,10 +4,10 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.ports.run.RunApi.Assignment;
 import dev.holdpoint.ports.run.RunApi.Delivery;
 import dev.holdpoint.ports.run.RunApi.Receipt;
@@ -168,7 +168,7 @@ final class PlayedPod implements RunClient, AutoCloseable {
 
     /** The demo's estate. */
     static Map<String, byte[]> estate() throws IOException {
-        Path folder = Path.of(System.getProperty("holdpoint.root"), "e2e/src/main/resources/demo/estate");
+        Path folder = Path.of(System.getProperty("holdpoint.root"), "devtools/src/main/resources/demo/estate");
         Map<String, byte[]> files = new TreeMap<>();
         try (var walk = Files.walk(folder)) {
             for (Path file : walk.filter(Files::isRegularFile).toList()) {

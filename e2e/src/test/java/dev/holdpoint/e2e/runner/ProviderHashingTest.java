@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.core.plan.ProviderLock;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Conda;
-import dev.holdpoint.e2e.cluster.FileTree;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.registry.CondaProvider;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Conda;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.registry.CondaProvider;
 import dev.holdpoint.ports.PackageHash;
 import dev.holdpoint.ports.ProviderCache;
 import dev.holdpoint.ports.run.RunApi.Delivery;

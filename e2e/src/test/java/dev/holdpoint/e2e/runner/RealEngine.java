@@ -2,10 +2,10 @@ package dev.holdpoint.e2e.runner;
 
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Conda;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.image.EngineProgram;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Conda;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.image.EngineProgram;
 import dev.holdpoint.ports.run.RunApi.Assignment;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.TerragruntSpec;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Conda;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Conda;
+import dev.holdpoint.devtools.cluster.Progress;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Stage;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.reconcile.BaseBranchShop;
 import dev.holdpoint.reconcile.ShopWorld;

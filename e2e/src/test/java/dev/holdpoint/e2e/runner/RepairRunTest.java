@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.api.RefreshMode;
-import dev.holdpoint.e2e.aws.ProviderPackage;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.Progress;
-import dev.holdpoint.e2e.registry.CondaProvider;
+import dev.holdpoint.devtools.aws.ProviderPackage;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.registry.CondaProvider;
 import dev.holdpoint.ports.PackageHash;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.testing.Shop;

@@ -1,10 +1,10 @@
 package dev.holdpoint.e2e.runner;
 
-import dev.holdpoint.e2e.aws.ProviderPackage;
-import dev.holdpoint.e2e.cluster.Cache;
-import dev.holdpoint.e2e.cluster.GoTool;
-import dev.holdpoint.e2e.cluster.GoTools;
-import dev.holdpoint.e2e.cluster.Progress;
+import dev.holdpoint.devtools.aws.ProviderPackage;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
+import dev.holdpoint.devtools.cluster.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.holdpoint.e2e.suites;
 
-import dev.holdpoint.e2e.cluster.TextFile;
-import dev.holdpoint.e2e.dev.TestSummary;
+import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.dev.TestSummary;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;

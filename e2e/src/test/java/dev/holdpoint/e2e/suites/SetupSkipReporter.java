@@ -1,7 +1,7 @@
 package dev.holdpoint.e2e.suites;
 
 import com.google.common.xml.XmlEscapers;
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import java.nio.file.Path;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.ClassSource;

@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.suites;
 
-import dev.holdpoint.e2e.cluster.TextFile;
+import dev.holdpoint.devtools.cluster.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

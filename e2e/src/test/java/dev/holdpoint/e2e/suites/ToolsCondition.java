@@ -1,6 +1,6 @@
 package dev.holdpoint.e2e.suites;
 
-import dev.holdpoint.e2e.cluster.Conda;
+import dev.holdpoint.devtools.cluster.Conda;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;

@@ -59,6 +59,7 @@ class ModulesTest {
     @Test
     void no_two_classes_share_a_name_but_the_two_released_ones() throws IOException {
         List<Path> folders = new ArrayList<>(ProjectFolders.inEachModule("src"));
+        folders.add(ProjectFolders.ROOT.resolve("devtools/src"));
         folders.add(ProjectFolders.ROOT.resolve("e2e/src"));
         List<String> names = new ArrayList<>();
         for (Path folder : folders) {

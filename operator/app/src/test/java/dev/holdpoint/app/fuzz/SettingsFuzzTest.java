@@ -76,8 +76,8 @@ class SettingsFuzzTest {
     /** One of the demo's documents, with keys whose other halves nobody has. */
     private static String demo(String name) {
         try {
-            return Files.readString(
-                            Path.of(System.getProperty("holdpoint.root"), "e2e/src/main/resources/demo/settings", name))
+            return Files.readString(Path.of(
+                            System.getProperty("holdpoint.root"), "devtools/src/main/resources/demo/settings", name))
                     .replace(
                             "${ada}",
                             "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIENSLrKKB6SVZUMf+bX6lHIYJ3NtpR7ZvGIrOh+4zw0C")

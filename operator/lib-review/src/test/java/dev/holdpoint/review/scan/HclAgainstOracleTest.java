@@ -149,7 +149,8 @@ final class HclAgainstOracleTest {
         for (String name : List.of("network.tf", "texts.tf", "modules.tf", "values.tfvars")) {
             files.put(name, Files.readString(root.resolve("operator/lib-review/src/test/resources/scan/hcl/" + name)));
         }
-        files.put("demo", Files.readString(root.resolve("e2e/src/main/resources/demo/estate/stacks/shop/main.tf")));
+        files.put(
+                "demo", Files.readString(root.resolve("devtools/src/main/resources/demo/estate/stacks/shop/main.tf")));
         files.put("incident", Files.readString(root.resolve("e2e/src/test/resources/incident/main.tf")));
         try (Stream<Path> all = Files.walk(root.resolve("operator/lib-review/src/test/resources/plans/disguised"))) {
             for (Path file : all.filter(one -> one.endsWith("main.tf")).toList()) {

@@ -56,8 +56,8 @@ final class StaticScanTest {
 
     @Test
     void the_demo_estate_scans_clean() throws IOException {
-        Path main =
-                Path.of(System.getProperty("holdpoint.root"), "e2e/src/main/resources/demo/estate/stacks/shop/main.tf");
+        Path main = Path.of(
+                System.getProperty("holdpoint.root"), "devtools/src/main/resources/demo/estate/stacks/shop/main.tf");
         ScanReport report = scan(new StackSpec(), "main.tf", Files.readString(main));
         assertThat(report.refused()).isEmpty();
     }

@@ -1,0 +1,57 @@
+package dev.holdpoint.devtools.image;
+
+import com.google.cloud.tools.jib.api.Jib;
+import com.google.cloud.tools.jib.api.TarImage;
+import dev.holdpoint.devtools.aws.ProviderPackage;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Digest;
+import dev.holdpoint.devtools.cluster.LocalCluster;
+import dev.holdpoint.devtools.cluster.Progress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * An image with one provider, as a stack's settings name it: the unpacked package below {@code /providers}, and the
+ * base's {@code /bin/cp} by which a run's init container copies it out.
+ */
+public final class ProviderImage {
+    private static final String NAME = "localhost/provider-aws";
+    private static final String USER = "65532:65532";
+
+    private final Cache cache;
+    private final Progress progress;
+
+    public ProviderImage(Cache cache, Progress progress) {
+        this.cache = cache;
+        this.progress = progress;
+    }
+
+    /**
+     * Builds it when it is not in the cache and makes it known to the cluster.
+     *
+     * @return its reference by digest
+     */
+    public String importTo(LocalCluster cluster, ProviderPackage provider, String h1) {
+        return cluster.importImage(tar(provider, h1), NAME);
+    }
+
+    private Path tar(ProviderPackage provider, String h1) {
+        Path base = RegistryBase.forLocalCluster(cache, progress);
+        String key = Digest.of(h1 + "\n" + base).substring(0, 16);
+        Path tar = cache.folder("images").resolve("provider-aws-" + key + ".tar");
+        if (!Files.exists(tar)) {
+            String inImage = "/providers/" + provider.mirror().relativize(provider.folder());
+            progress.step(
+                    "building the image " + NAME,
+                    () -> new ImageOutput(cache)
+                            .write(
+                                    Jib.from(TarImage.at(base))
+                                            .addFileEntriesLayer(Layers.tree("provider", provider.folder(), inImage))
+                                            .setUser(USER)
+                                            .setEntrypoint("/bin/true"),
+                                    NAME,
+                                    tar));
+        }
+        return tar;
+    }
+}

@@ -1,0 +1,2 @@
+/** A real PostgreSQL beside a local cluster. */
+package dev.holdpoint.devtools.postgres;

@@ -1,2 +1,0 @@
-/** Builds a release: the CLI archive, the image, the chart, the SBOM and their checksums. */
-package dev.holdpoint.e2e.dist;

@@ -1,2 +1,0 @@
-/** A real Gitea for the demo and the tests. */
-package dev.holdpoint.e2e.forge;

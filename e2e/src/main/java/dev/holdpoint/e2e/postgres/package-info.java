@@ -1,2 +1,0 @@
-/** A real PostgreSQL beside a local cluster. */
-package dev.holdpoint.e2e.postgres;

@@ -1,2 +1,0 @@
-/** A provider registry for machines that reach none. It serves real providers from conda-forge. */
-package dev.holdpoint.e2e.registry;
