@@ -59,10 +59,9 @@ class FlowTranscriptTest {
                     seen.add(line.expected().split("[\\[ |]", 2)[0]);
                     seen.add(line.facts().getOrDefault("stage", "NEW"));
                 }));
-        for (Class<?> step : Step.class.getPermittedSubclasses()) {
-            assertThat(seen).contains(step.getSimpleName());
-        }
-        for (Class<?> step : AttestStep.class.getPermittedSubclasses()) {
+        for (Class<?> step : Stream.of(Step.class, AttestStep.class)
+                .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
+                .toList()) {
             Class<?>[] below = step.isSealed() ? step.getPermittedSubclasses() : new Class<?>[] {step};
             assertThat(seen).contains(Stream.of(below).map(Class::getSimpleName).toArray(String[]::new));
         }
