@@ -28,12 +28,14 @@ class NamedCommandsTest {
     private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(?:/?\\*|//).*$");
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
 
-    /** The texts of the program: sources without their comments, and resources. */
+    /** The texts of the program: sources without their comments, and resources. A plan file is a zip. */
     static Stream<Path> files() throws IOException {
         List<Path> files = new ArrayList<>();
         for (Path main : ProjectFolders.inEachModule("src/main")) {
             try (Stream<Path> below = Files.walk(main)) {
-                below.filter(Files::isRegularFile).forEach(files::add);
+                below.filter(Files::isRegularFile)
+                        .filter(file -> !file.toString().endsWith(".tfplan"))
+                        .forEach(files::add);
             }
         }
         return files.stream();
