@@ -77,7 +77,7 @@ import org.eclipse.jgit.lib.RefUpdate;
 
 /**
  * Takes one change from its creation to its stored state, with the real operator, attestor and apply gate, against a {@link TrainingServer}.
- * The class data sharing archive then has their lambdas, and the TLS clients of Kubernetes and Git. A recorded plan stands in for the engine.
+ * The class data sharing archive then has their lambdas, and the TLS clients of Kubernetes and Git. A recorded plan replaces the engine.
  */
 final class ApplyCdsTraining {
     private static final ChangeId CHANGE = new ChangeId("holdpoint-agents", NAME);
