@@ -1,9 +1,12 @@
 package dev.holdpoint.e2e.policies;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.Filter;
+import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -12,6 +15,7 @@ import dev.holdpoint.e2e.cluster.ClusterExtension;
 import dev.holdpoint.e2e.cluster.PaperPods;
 import dev.holdpoint.e2e.cluster.TestCluster;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfigurationBuilder;
 import java.io.IOException;
@@ -22,6 +26,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,12 +66,15 @@ class PodIdentityTest {
                 .authority()
                 .server("pod-identity", List.of("127.0.0.1"))
                 .tls()));
-        webhook.createContext("/", exchange -> answer(exchange, """
+        AtomicBoolean called = new AtomicBoolean();
+        HttpContext context = webhook.createContext(
+                "/", exchange -> answer(exchange, """
                 [{"op": "add", "path": "/spec/volumes/-", "value": %s},
                  {"op": "add", "path": "/spec/containers/%d/env", "value": [%s]},
                  {"op": "add", "path": "/spec/containers/%d/volumeMounts/-", "value":
                   {"name": "aws-iam-token", "mountPath": "/var/run/secrets/eks.amazonaws.com/serviceaccount"}}]
                 """.formatted(volume, ENGINE, variable, ENGINE)));
+        context.getFilters().add(Filter.beforeHandler("notes the call", exchange -> called.set(true)));
         webhook.start();
         configuration = new MutatingWebhookConfigurationBuilder()
                 .withNewMetadata()
@@ -95,6 +103,25 @@ class PodIdentityTest {
                 .build();
         test.admin().resource(configuration).delete();
         test.installer().resource(configuration).create();
+        Wait.until("the API server calls the webhook", Duration.ofSeconds(20), () -> isPodRefused() && called.get());
+    }
+
+    /** The admission policies refuse this pod, after the webhooks have seen it. */
+    private boolean isPodRefused() {
+        Pod probe = new PodBuilder()
+                .withNewMetadata()
+                .withNamespace("holdpoint-runs-apply")
+                .withName("probe")
+                .endMetadata()
+                .withNewSpec()
+                .withServiceAccountName("clouded")
+                .addNewContainer()
+                .withName("probe")
+                .withImage("probe")
+                .endContainer()
+                .endSpec()
+                .build();
+        return catchThrowable(() -> test.admin().resource(probe).dryRun().create()) != null;
     }
 
     private static void answer(HttpExchange exchange, String patch) throws IOException {

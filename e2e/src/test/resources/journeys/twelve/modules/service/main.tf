@@ -1,3 +1,0 @@
-resource "terraform_data" "deployment" {
-  input = { memory = 512 }
-}

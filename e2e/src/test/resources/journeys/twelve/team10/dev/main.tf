@@ -1,3 +1,0 @@
-module "checkout" {
-  source = "../../modules/service"
-}
