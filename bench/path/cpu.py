@@ -21,7 +21,7 @@ COMPONENTS = [(name, re.compile(pattern)) for name, pattern in [
     ("Render pods' JVMs", r"Holdpoint run render "),
     ("Apply pods' JVMs", r"Holdpoint run apply "),
     ("Holdpoint's other services", r"^\S*java .*Holdpoint "),
-    ("Engine", r"^\S*\b(tofu|terraform) "),
+    ("Engine", r"^\S*\b(tofu|terraform|engine-own/engine) "),
     ("Rest of Kubernetes", r"^\S*\b(kubelet|containerd\S*|runc|kube-controller-manager|kube-scheduler) "),
     ("Gitea", r"^\S*\bgitea "),
     ("Atlantis", r"^\S*\batlantis "),

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads changes from the API server. In a cached {@link ReadScope}, those of a stack or a pull request come from {@link ChangeCopies}. */
+/** Reads changes from the API server. In a cached {@link ReadScope}, they come from {@link ChangeCopies}. */
 public final class Changes {
     private static final int MAX_CACHED = 1000;
     private static final ThreadLocal<Map<List<String>, List<InfrastructureChange>>> LISTED = new ThreadLocal<>();
@@ -67,7 +67,7 @@ public final class Changes {
     /** The whole change of an outline. In a cached scope it may be as old as the outline. */
     Optional<InfrastructureChange> whole(InfrastructureChange outline) {
         return copy(outline)
-                .or(() -> find(
+                .or(() -> read(
                         outline.getMetadata().getNamespace(),
                         outline.getMetadata().getName()));
     }
@@ -134,6 +134,21 @@ public final class Changes {
 
     /** Empty when there is none of this name. */
     public Optional<InfrastructureChange> find(String namespace, String name) {
+        return cachedOutlines(namespace)
+                .filter(it -> name.equals(it.getMetadata().getName()))
+                .findAny()
+                .flatMap(this::copy)
+                .or(() -> read(namespace, name));
+    }
+
+    /** Empty outside a cached scope. */
+    private Stream<InfrastructureChange> cachedOutlines(String namespace) {
+        return ReadScope.isCached()
+                ? outlines().filter(it -> namespace.equals(it.getMetadata().getNamespace()))
+                : Stream.empty();
+    }
+
+    private Optional<InfrastructureChange> read(String namespace, String name) {
         Optional<InfrastructureChange> found = Optional.ofNullable(client.resources(InfrastructureChange.class)
                 .inNamespace(namespace)
                 .withName(name)
@@ -158,11 +173,8 @@ public final class Changes {
     }
 
     public List<InfrastructureChange> labelled(String namespace, String label, String value) {
-        List<Optional<InfrastructureChange>> cached = (ReadScope.isCached()
-                        ? outlines()
-                        : Stream.<InfrastructureChange>empty())
-                .filter(it -> value.equals(it.getMetadata().getLabels().get(label))
-                        && namespace.equals(it.getMetadata().getNamespace()))
+        List<Optional<InfrastructureChange>> cached = cachedOutlines(namespace)
+                .filter(it -> value.equals(it.getMetadata().getLabels().get(label)))
                 .sorted(Comparator.comparing(it -> it.getMetadata().getName()))
                 .map(this::copy)
                 .toList();

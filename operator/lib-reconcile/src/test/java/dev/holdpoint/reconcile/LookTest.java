@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -157,6 +158,34 @@ class LookTest {
         reconciler.step(stored);
 
         assertThat(freshSteps).isOne();
+    }
+
+    @Test
+    void each_step_of_a_reconcile_reads_the_settings_again() {
+        ChangeReconciler reconciler = reconciler(any -> Look.AFRESH, () -> {
+            ports.settings().stack(Shop.STACK);
+            ports.settings().stack(Shop.STACK);
+            return freshSteps < 3 ? RequeueIntervals.AT_ONCE : RequeueIntervals.IDLE;
+        });
+
+        reconciler.reconcile(stored, null);
+
+        assertThat(requests)
+                .filteredOn(it -> it.contains("/infrastructurestacks/"))
+                .hasSize(3);
+    }
+
+    @Test
+    void only_a_look_finds_another_change_without_a_request() {
+        changes.useIndex(() -> Stream.of(PrunedItemStore.of(stored)));
+        step(change -> Look.waits(changes.find("agents", "more-memory")
+                .map(any -> RequeueIntervals.IDLE)
+                .orElseThrow()));
+        assertThat(requests).isEmpty();
+        assertThat(freshSteps).isZero();
+
+        changes.find("agents", "more-memory");
+        assertThat(requests).hasSize(1);
     }
 
     @Test

@@ -29,6 +29,7 @@ import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import dev.holdpoint.reconcile.watch.SkipUnchanged;
+import dev.holdpoint.review.text.ChangeProgress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class PullRequestRole implements Role {
     private final Revisions revisions;
     private final UnappliedChanges unapplied;
     private final SkipUnchanged unchanged;
+    private final ProgressPause pause;
     private final StepFailures failures;
     private final ChangeBatches groups;
 
@@ -64,6 +66,7 @@ public final class PullRequestRole implements Role {
             Changes changes,
             Consumer<InfrastructureChange> wake) {
         this.unchanged = new SkipUnchanged(poller, this::version);
+        this.pause = new ProgressPause(role.ports().steady());
         this.failures = new StepFailures(this);
         this.groups = new ChangeBatches(
                 role.batches(),
@@ -108,10 +111,14 @@ public final class PullRequestRole implements Role {
     /** A batch reads its changes from the API server. */
     @Override
     public Look look(InfrastructureChange change) {
-        if (isInBatch(change)) {
-            return Look.waits(reconcile(change));
+        if (unchanged.isUnchanged(change)) {
+            return Look.waits(RequeueIntervals.IDLE);
         }
-        return isEarly(change) || unchanged.isUnchanged(change) ? Look.waits(RequeueIntervals.IDLE) : Look.AFRESH;
+        Optional<Duration> paused = pause.remaining(change).filter(any -> poller.isQuiet(change));
+        if (paused.isPresent() || isInBatch(change)) {
+            return Look.waits(paused.orElseGet(() -> reconcile(change)));
+        }
+        return isEarly(change) ? Look.waits(RequeueIntervals.IDLE) : Look.AFRESH;
     }
 
     /** Every update of the change's status wakes it, so there is nothing to poll for here. */
@@ -146,10 +153,15 @@ public final class PullRequestRole implements Role {
         PullRequestTurn turn = new PullRequestTurn(poller);
 
         for (InfrastructureChange change : parts.changes().labelled(ChangeGroup.NAMESPACE, ChangeGroup.LABEL, label)) {
-            delays.computeIfPresent(
-                    change.getMetadata().getUid(),
-                    (uid, idle) ->
-                            failures.isolate(change, () -> unchanged.unless(change, () -> update(change, turn))));
+            String uid = change.getMetadata().getUid();
+            // Or each paused change would ask for a batch of its own. Its timer remains.
+            boolean joins = isInBatch(change)
+                    && ProgressPause.isProgress(change)
+                    && !ChangeProgress.of(change).hasEnded();
+            if (delays.containsKey(uid) || joins) {
+                delays.replace(
+                        uid, failures.isolate(change, () -> unchanged.unless(change, () -> update(change, turn))));
+            }
         }
         return delays;
     }
@@ -185,6 +197,7 @@ public final class PullRequestRole implements Role {
             return RequeueIntervals.IDLE;
         }
         Duration again = sync(new PullRequestObserver(parts, revisions, context, turn.observed(forge)), turn);
+        pause.updated(change);
         state.filter(any -> again.equals(RequeueIntervals.IDLE)).ifPresent(it -> poller.settle(change, it));
         return again;
     }
