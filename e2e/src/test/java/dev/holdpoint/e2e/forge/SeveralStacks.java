@@ -50,13 +50,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One operator and one attestor that work on all changes of a {@link ForgeShop} at once, with the real engine in every run. The
@@ -89,6 +92,8 @@ final class SeveralStacks {
 
     /** The fetches and pushes of both roles, without those of apply pods. */
     final AtomicInteger conversations = new AtomicInteger();
+
+    private volatile Optional<String> acting = Optional.empty();
 
     private final ShopWorld world;
     private final HostedRepository hosted;
@@ -177,6 +182,31 @@ final class SeveralStacks {
                 controller.pullRequests());
     }
 
+    /** From now on, records each role's requests to the API server, without those of its informers. */
+    Map<String, List<String>> recordRequests() {
+        Map<String, List<String>> requests = Map.of(
+                RunRoles.OPERATOR, new CopyOnWriteArrayList<>(), RunRoles.ATTESTOR, new CopyOnWriteArrayList<>());
+        world.kube.whenAsked(request -> acting.filter(any -> !queues.isWatching())
+                .ifPresent(role -> requests.get(role).add(request)));
+        return requests;
+    }
+
+    private <T> T as(String role, Supplier<T> work) {
+        acting = Optional.of(role);
+        try {
+            return work.get();
+        } finally {
+            acting = Optional.empty();
+        }
+    }
+
+    private void act(String role, Runnable... work) {
+        as(role, () -> {
+            Stream.of(work).forEach(Runnable::run);
+            return role;
+        });
+    }
+
     /** Two people sign a new stack, whose folder has its name. */
     void addStack(String name, Consumer<StackSpec> settings) {
         InfrastructureStack stack = world.shop.stack(1);
@@ -259,6 +289,10 @@ final class SeveralStacks {
         poll();
     }
 
+    void wakeAll() {
+        changes().forEach(change -> queues.wake(change.getMetadata().getName()));
+    }
+
     /** Two seconds pass, in which the roles poll and reconcile. */
     void poll() {
         world.now = world.now.plusSeconds(2);
@@ -266,14 +300,13 @@ final class SeveralStacks {
         objects.refresh(informerLag);
         jobs.refresh(informerLag, queues::wake);
         queues.lag = informerLag;
-        controller.takeInPullRequests(Runnable::run);
-        attestor.pollForges();
+        act(RunRoles.OPERATOR, () -> controller.takeInPullRequests(Runnable::run));
+        act(RunRoles.ATTESTOR, attestor::pollForges);
         queues.inform();
         hosted.advance(Duration.ofSeconds(2));
-        controller.watch().look();
-        attestor.watch().look();
-        attestor.recordRequests();
-        controller.tendPlanQueue();
+        act(RunRoles.OPERATOR, controller.watch()::look);
+        act(RunRoles.ATTESTOR, attestor.watch()::look, attestor::recordRequests);
+        act(RunRoles.OPERATOR, controller::tendPlanQueue);
         List.of(controller.reconciler(), attestor.reconciler(), controller.pullRequests())
                 .forEach(this::reconcile);
     }
@@ -311,6 +344,10 @@ final class SeveralStacks {
     }
 
     private void reconcile(ChangeReconciler role) {
+        act(role.equals(attestor.reconciler()) ? RunRoles.ATTESTOR : RunRoles.OPERATOR, () -> untilIdle(role));
+    }
+
+    private void untilIdle(ChangeReconciler role) {
         queues.run(role);
         for (int turns = 0; batches.runDue(); turns++) {
             assertThat(turns).as("batches in a row").isLessThan(100);
@@ -343,7 +380,7 @@ final class SeveralStacks {
                 run.change().uid,
                 run.round());
         InfrastructureChange change = world.changes().byUid(run.change().uid).orElseThrow();
-        Optional<RunApi.Assignment> given = desk.assignment(pod);
+        Optional<RunApi.Assignment> given = as(run.asker(), () -> desk.assignment(pod));
         if (given.isPresent() && run.kind() == RunKind.APPLY) {
             pods.apply(
                     given.get(),
@@ -355,8 +392,9 @@ final class SeveralStacks {
             if (run.kind() == RunKind.RENDER && !renders.containsKey(round)) {
                 renders.put(round, pods.product(run.kind(), given.get()));
             }
-            desk.deliver(
-                    pod, run.kind() == RunKind.RENDER ? renders.get(round) : pods.product(run.kind(), given.get()));
+            RunApi.Delivery product =
+                    run.kind() == RunKind.RENDER ? renders.get(round) : pods.product(run.kind(), given.get());
+            as(run.asker(), () -> desk.deliver(pod, product));
         }
         runs.end(run);
         queues.wake(run.change().name);

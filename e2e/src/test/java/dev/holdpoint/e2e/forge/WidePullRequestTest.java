@@ -3,8 +3,13 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.reconcile.RequeueIntervals;
+import dev.holdpoint.reconcile.runs.RunRoles;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -12,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Counts the requests of ordinary pull requests for 1, 3 and 30 stacks, from the push until all is cleaned up.  */
+/** Counts the requests of ordinary pull requests for up to 30 stacks, from the push until all is cleaned up. */
 class WidePullRequestTest extends OnSeveralStacks {
     /** The polls of the API grow with time, not with stacks. Those of Git are counted. */
     private static final Pattern POLL = Pattern.compile("sort=updated|matching-refs");
@@ -39,6 +44,49 @@ class WidePullRequestTest extends OnSeveralStacks {
         });
         assertThat(thirty.writes()).isLessThanOrEqualTo(60);
         assertThat(verifyLedger()).contains("SOUND");
+    }
+
+    /** Jobs, pods and tokens are scripted here, so their requests are counted only on pods. */
+    @Test
+    void the_roles_send_the_api_server_a_bounded_number_of_requests() throws Exception {
+        install(false, ForgeShop::asTeam);
+        assertRequests("dns/more.tf", List.of("dns"), 330, 155);
+        assertRequests(MODULE, addStacks(9), 195, 180);
+    }
+
+    private void assertRequests(String file, List<String> names, int operatorPerStack, int attestorPerStack)
+            throws Exception {
+        stacks.work();
+        Map<String, List<String>> requests = stacks.recordRequests();
+        measure(file, names);
+        assertThat(requests.get(RunRoles.OPERATOR).size()).isBetween(1, operatorPerStack * names.size());
+        assertThat(requests.get(RunRoles.ATTESTOR).size()).isBetween(1, attestorPerStack * names.size());
+    }
+
+    @Test
+    void a_change_that_waits_for_approval_costs_the_api_server_nothing() throws Exception {
+        install(false, ForgeShop::asTeam);
+        cloneAs("dora")
+                .commit("dns/more.tf", "resource \"terraform_data\" \"more\" {}\n")
+                .push(BRANCH);
+        number = hosted.open("dora", BRANCH, "More", "");
+        awaitReviews(BRANCH, 1, List.of("dns"));
+        stacks.workUntil("the count", () -> status(1, "dns").countedRound != null);
+        // The intake reads the pull request once more after the last comment.
+        pollFor(Duration.ofSeconds(30));
+
+        Map<String, List<String>> requests = stacks.recordRequests();
+        stacks.wakeAll();
+        pollFor(RequeueIntervals.BEHIND);
+
+        assertThat(requests.values())
+                .allSatisfy(ofRole -> assertThat(ofRole).allMatch(request -> request.contains("/leases")));
+    }
+
+    private void pollFor(Duration time) {
+        for (Instant end = shop.world.now.plus(time); shop.world.now.isBefore(end); ) {
+            stacks.poll();
+        }
     }
 
     /** Returns all stacks. */

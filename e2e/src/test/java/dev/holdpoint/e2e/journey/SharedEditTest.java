@@ -26,7 +26,7 @@ class SharedEditTest extends OnSharedInstallation {
 
     @Test
     void the_roles_send_a_bounded_number_of_requests_for_one_and_for_twelve_stacks() throws Exception {
-        takeStacks("twelve");
+        takeStacks("several");
         Instant start = Instant.now();
 
         write(folder + "/dev/api.tf", resource("api", "v1"));
@@ -37,13 +37,20 @@ class SharedEditTest extends OnSharedInstallation {
         awaitEnds();
         AuditedRequests one = requests("one stack", start);
 
+        branch(folder + "-teams");
+        for (int team = 3; team <= STACKS; team++) {
+            write(
+                    folder + "/team" + team + "/dev/main.tf",
+                    "module \"checkout\" {\n  source = \"../../modules/service\"\n}\n");
+        }
+        addStacks();
         branch(folder + "-all");
         start = Instant.now();
         editTheModule(STACKS);
         awaitEnds();
         AuditedRequests twelve = requests("twelve stacks", start);
 
-        assertThat(twelve.of("operator")).isBetween(1, 660 * STACKS);
+        assertThat(twelve.of("operator")).isBetween(1, 600 * STACKS);
         assertThat(twelve.of("attestor")).isBetween(1, 330 * STACKS);
         assertThat(one.of("operator")).isBetween(1, 480);
         assertThat(one.of("attestor")).isBetween(1, 260);
