@@ -17,12 +17,14 @@ class GitAccidentsTest extends OnSharedInstallation {
     private static final String SECRET = "k9" + "Xw2-tRq7vLm4";
 
     @Test
+    void a_clone_repairs_a_ledger_that_was_set_back(@TempDir Path temporary) throws IOException {
+        aCompleteCloneIsPushedBack(backUpAndApply(temporary));
+        verifyLedger();
+    }
+
+    @Test
     void a_change_is_applied_after_a_restored_forge(@TempDir Path temporary) throws IOException {
-        takeStacks("restore");
-        String backup = temporary.resolve("backup").toString();
-        site.withGiteaStopped(
-                data -> Command.of("cp", "-a", data.toString(), backup).run());
-        apply(open("queue", "orders"), "2 to add");
+        String backup = backUpAndApply(temporary);
         add("cache", "small");
         String unfinished = found("holdpoint-agents/([-a-z0-9]+)", ada.type(AS_AGENT + " --title Cache"));
 
@@ -53,6 +55,16 @@ class GitAccidentsTest extends OnSharedInstallation {
                 .isBlank();
         apply(pull, "1 to add");
         verifyLedger();
+    }
+
+    /** Returns the folder of Gitea's backup. */
+    private String backUpAndApply(Path temporary) throws IOException {
+        takeStacks("restore");
+        String backup = temporary.resolve("backup").toString();
+        site.withGiteaStopped(
+                data -> Command.of("cp", "-a", data.toString(), backup).run());
+        apply(open("queue", "orders"), "2 to add");
+        return backup;
     }
 
     private void aCompleteCloneIsPushedBack(String backup) {

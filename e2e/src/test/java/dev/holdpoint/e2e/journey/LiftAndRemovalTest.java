@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A guarded resource is destroyed in two decisions: the signers lift the guard, and two people approve the critical plan. */
@@ -10,12 +11,30 @@ class LiftAndRemovalTest extends OnSharedInstallation {
     private static final String QUEUE = "terraform_data.queue";
 
     @Test
+    void a_refused_removal_is_put_to_the_approvers_after_its_lift() throws IOException {
+        takeStacks("lift");
+        String removal = refuseAndLift();
+        awaitComment(removal, "tier critical", "1 to destroy");
+        asAda().send("PATCH", path(removal), Map.of("state", "closed"));
+    }
+
+    @Test
     void a_guarded_resource_is_destroyed_only_after_its_lift() throws IOException {
         takeStacks("lift");
+        ageTheKeys();
+        apply(refuseAndLift(), "Waiting for approval", "tier critical", "2 people must approve", "1 to destroy");
+        assertThat(ada.type("holdpoint state show " + stack))
+                .contains("terraform_data.api")
+                .doesNotContain(QUEUE);
+        assertThat(verifyLedger()).contains("order 2 of " + stack);
+    }
+
+    /** Returns the pull request of the removal, which is being planned again. */
+    private String refuseAndLift() throws IOException {
+        branch(folder);
         write(folder + "/dev/queue.tf", resource("queue", "orders"));
         apply(open("Add the queue"), "3 to add");
         addGuard();
-        ageTheKeys();
 
         branch(folder + "-removal");
         ada.type("git rm -q " + folder + "/dev/queue.tf");
@@ -27,12 +46,7 @@ class LiftAndRemovalTest extends OnSharedInstallation {
         assertThat(ada.type("holdpoint state show " + stack)).contains(QUEUE);
 
         comment("ada", removal, "/holdpoint plan");
-        apply(removal, "Waiting for approval", "tier critical", "2 people must approve", "1 to destroy");
-
-        assertThat(ada.type("holdpoint state show " + stack))
-                .contains("terraform_data.api")
-                .doesNotContain(QUEUE);
-        assertThat(verifyLedger()).contains("order 2 of " + stack);
+        return removal;
     }
 
     private void addGuard() throws IOException {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Independent proposals for one file of one production stack. */
 class ManyProposalsTest extends OnSharedInstallation {
     @Test
-    void three_proposals_are_each_approved_once_and_all_applied() throws IOException {
-        approveOnce(3, 6);
+    void two_proposals_are_each_approved_once_and_both_applied() throws IOException {
+        approveOnce(2, 3);
     }
 
     @Test

@@ -30,6 +30,13 @@ class OnCallTest extends OnSharedInstallation {
             """;
 
     @Test
+    void only_a_person_stops_an_apply() throws IOException {
+        takeStacks("stop");
+        anAgentCannotStopItsApplyAndAPersonCan();
+        verifyLedger();
+    }
+
+    @Test
     void an_apply_is_stopped_and_finished_after_a_pause() throws IOException {
         takeStacks("stop");
         String pull = anAgentCannotStopItsApplyAndAPersonCan();

@@ -22,21 +22,20 @@ class PartlyAppliedTest extends OnSharedInstallation {
             }
             """;
 
+    private String failing;
+    private String pull;
+    private String extra;
+
+    @Test
+    void the_applied_stack_is_merged_through_an_extra_pull_request() throws IOException {
+        applyOneOfTwo();
+        mergeTheExtraPullRequest();
+        asAda().send("PATCH", path(pull), Map.of("state", "closed"));
+    }
+
     @Test
     void the_applied_stack_takes_its_next_change_once_the_extra_pull_request_is_reviewed() throws IOException {
-        takeStacks("partial");
-        protect("main", Map.of("enable_push", false, "required_approvals", 1));
-        String failing = folder + "/qa/main.tf";
-        edit(file, "v1", "v2");
-        write(failing, FAILING);
-        String pull = open("Deploy to both");
-        awaitPlan(pull, "One approval covers all plans");
-        clickApprove(pull, "ben");
-
-        String extra = pullRequest(awaitComment(pull, "Applied 1 of 2 stacks", "Applied, not merged", "/pulls/"));
-        assertThat(extra).isNotEqualTo(pull);
-        await("Ben is asked to review it", () -> reviewRequests(extra).contains("ben"));
-        assertThat(onMain(file)).contains("v1");
+        applyOneOfTwo();
         branch(folder + "-next");
         write(folder + "/dev/worker.tf", resource("worker", "v1"));
         String next = open("Deploy again");
@@ -46,10 +45,7 @@ class PartlyAppliedTest extends OnSharedInstallation {
                 ada.attempt("holdpoint status " + next).output());
         assertThat(ada.attempt(blocker).output()).containsPattern("Extra pull request: \\S+/pulls/" + extra);
 
-        clickApprove(extra, "ben");
-        awaitMerge(extra);
-        assertThat(onMain(file)).contains("v2");
-        assertThat(onMain(failing)).doesNotContain("wrong");
+        mergeTheExtraPullRequest();
 
         awaitPlan(next, "1 to add, 0 to change");
         clickApprove(next, "ben");
@@ -58,6 +54,29 @@ class PartlyAppliedTest extends OnSharedInstallation {
 
         awaitComment(pull, "follow-up for 1 stack");
         asAda().send("PATCH", path(pull), Map.of("state", "closed"));
+    }
+
+    private void applyOneOfTwo() throws IOException {
+        takeStacks("partial");
+        protect("main", Map.of("enable_push", false, "required_approvals", 1));
+        failing = folder + "/qa/main.tf";
+        edit(file, "v1", "v2");
+        write(failing, FAILING);
+        pull = open("Deploy to both");
+        awaitPlan(pull, "One approval covers all plans");
+        clickApprove(pull, "ben");
+
+        extra = pullRequest(awaitComment(pull, "Applied 1 of 2 stacks", "Applied, not merged", "/pulls/"));
+        assertThat(extra).isNotEqualTo(pull);
+        await("Ben is asked to review it", () -> reviewRequests(extra).contains("ben"));
+        assertThat(onMain(file)).contains("v1");
+    }
+
+    private void mergeTheExtraPullRequest() {
+        clickApprove(extra, "ben");
+        awaitMerge(extra);
+        assertThat(onMain(file)).contains("v2");
+        assertThat(onMain(failing)).doesNotContain("wrong");
     }
 
     @AfterEach

@@ -22,6 +22,15 @@ class StateBucketTest extends OnSharedInstallation {
 
     @Test
     void the_bucket_is_current_and_locked_until_the_stack_is_handed_back() throws IOException {
+        moveInAndOut(() -> {});
+    }
+
+    @Test
+    void an_outside_apply_is_taken_in_before_the_stack_is_handed_back() throws IOException {
+        moveInAndOut(this::anOutsideApplyIsTakenIn);
+    }
+
+    private void moveInAndOut(Runnable atNight) throws IOException {
         try (TeamBucket store = new TeamBucket(site, installation.folder().resolve("minio"))) {
             bucket = store;
             Cache cache = Cache.ofThisMachine();
@@ -32,7 +41,7 @@ class StateBucketTest extends OnSharedInstallation {
             takeStacks("bucket");
             turnWriteBackOn();
             aLaptopReadsAndCannotDestroy();
-            anOutsideApplyIsTakenIn();
+            atNight.run();
             handBack();
             verifyLedger();
         }

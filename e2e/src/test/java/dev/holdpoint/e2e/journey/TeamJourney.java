@@ -186,7 +186,9 @@ public abstract class TeamJourney {
         await(
                 pull,
                 "is merged",
-                () -> asAda().attempt("GET", path(pull) + "/merge", null).statusCode() == 204);
+                () -> asAda().get(REPOSITORY + "/issues/" + pull)
+                        .at("/pull_request/merged")
+                        .asBoolean());
     }
 
     /** Ada runs a command that signs settings, and Ben the one that it prints. Both type this answer. */

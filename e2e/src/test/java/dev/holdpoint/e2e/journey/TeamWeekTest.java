@@ -19,6 +19,18 @@ class TeamWeekTest extends OnSharedInstallation {
     private static final String CI = "ci/test";
 
     @Test
+    void a_revised_change_waits_for_ci_and_becomes_one_commit() throws IOException {
+        takeStacks("team");
+        String start = ada.type("git rev-parse HEAD").strip();
+        protectMain();
+        String pull = theAgentReadsTheReviewAndRevisesItsPullRequest();
+        redCiHoldsTheApprovedChange(pull);
+        assertThat(ada.type("git fetch -q && git log --format='%s' " + start + "..origin/main")
+                        .lines())
+                .containsExactly(stack + ": Scale the API (#" + pull + ")");
+    }
+
+    @Test
     void changes_wait_for_the_teams_rules_and_each_pull_request_becomes_one_commit() throws IOException {
         takeStacks("team");
         String start = ada.type("git rev-parse HEAD").strip();

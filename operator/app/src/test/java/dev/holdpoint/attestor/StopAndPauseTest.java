@@ -60,6 +60,7 @@ import picocli.CommandLine;
 
 /** The commands {@code stop}, {@code pause} and {@code resume}, with real Git, both roles and the apply pod's gate. */
 @Tag("slow")
+@Tag("release")
 class StopAndPauseTest {
     private static final String CHANGE = "agents/more-memory";
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A commit with a new capability is planned only after an eligible person has allowed it. */
 @Tag("slow")
+@Tag("release")
 final class CapabilityGateTest {
 
     private static final String FILE = "shop/read.tf";

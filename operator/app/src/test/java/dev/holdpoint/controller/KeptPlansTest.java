@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How long the plans of a change are there, and what happens where there is no place for another. */
 @Tag("slow")
+@Tag("release")
 class KeptPlansTest {
     @TempDir
     private Path folder;

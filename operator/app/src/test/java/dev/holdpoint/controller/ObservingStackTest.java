@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A stack that only observes, with the real operator and attestor, and a team that pushes to the base branch. */
 @Tag("slow")
+@Tag("release")
 final class ObservingStackTest {
     private static final String READ =
             "locals { key = file(uuidv5(\"url\", local.name)) }\nlocals { name = \"a.txt\" }\n";

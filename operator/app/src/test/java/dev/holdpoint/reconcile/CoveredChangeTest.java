@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A change that a standing rule covers, from the agent to the engine: nobody votes, and everything else is as always. */
 @Tag("slow")
+@Tag("release")
 class CoveredChangeTest {
     private static final String UNTIL = "2026-11-20T12:30:00Z";
     private static final String LEDGER = "refs/heads/holdpoint-ledger";

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drafts through the real controller, attestor and apply gate, without a forge. */
 @Tag("slow")
+@Tag("release")
 class DraftTest {
     private ShopWorld world;
     private ShopAtWork shop;

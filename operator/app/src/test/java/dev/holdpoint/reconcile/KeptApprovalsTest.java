@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Signed approvals of a change that is planned again with the same result. */
 @Tag("slow")
+@Tag("release")
 class KeptApprovalsTest {
     private static final ApplyGate.Opening NO_APPROVAL =
             new ApplyGate.Opening.Stop("the change no longer has the required approvals");

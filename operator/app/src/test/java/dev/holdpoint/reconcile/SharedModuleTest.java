@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A module of another repository, at the commit that people signed for, from the change to the engine's start. */
 @Tag("slow")
+@Tag("release")
 class SharedModuleTest {
     private static final String SOURCE = ShopPlanFile.MODULE_SOURCE;
     private static final RepoPath MAIN = new RepoPath("shop/.holdpoint/modules/net/main.tf");

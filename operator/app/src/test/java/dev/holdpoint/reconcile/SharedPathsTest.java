@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Stacks that share modules and files of one repository. */
 @Tag("slow")
+@Tag("release")
 class SharedPathsTest {
     private static final String CALL = "module \"db\" {\n  source = \"../modules/db\"\n}\n";
     private static final String MODULE = "modules/db/main.tf";

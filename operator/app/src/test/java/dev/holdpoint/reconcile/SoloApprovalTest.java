@@ -31,6 +31,7 @@ import picocli.CommandLine;
 
 /** A team of one. Ben owns the agent, and the policy requires two approvals with two signed tags. */
 @Tag("slow")
+@Tag("release")
 class SoloApprovalTest {
     private static final String REMARK = "no second person";
 

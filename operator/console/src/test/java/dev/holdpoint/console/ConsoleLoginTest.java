@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Logins with tokens that no real provider would issue. {@code ConsoleBrowserTest} and {@code KeycloakLoginTest} use real ones. */
 @Tag("slow")
+@Tag("release")
 class ConsoleLoginTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an engine says in errors is published; what the registered state calls secret is not, whatever it looks like. */
 @Tag("slow")
+@Tag("release")
 class DiagnosticsTest {
     private static final String SECRET = "plain words nobody would take for a secret";
 

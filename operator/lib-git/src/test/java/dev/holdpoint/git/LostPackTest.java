@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A disk that was restored or tidied by hand may know a commit by name and have nothing of it. */
 @Tag("slow")
+@Tag("release")
 class LostPackTest {
     @TempDir
     private Path folder;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What guests left behind does not stay for ever, and who reads it meanwhile loses nothing. */
 @Tag("slow")
+@Tag("release")
 class QuarantineStoreTest {
     private static final int MIB = 1 << 20;
     private static final String AGENT = "refs/heads/agents/work";

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A role that fetches for weeks must not slow down, neither by thousands of packs nor by putting them together. */
 @Tag("slow")
+@Tag("release")
 class RepackerTest {
     private static final int PACKS = 55;
 

@@ -56,6 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code doctor --stack} with the operator's real checker. The test plays the pod. */
 @Tag("slow")
+@Tag("release")
 final class DoctorStackTest {
     @TempDir
     Path folder;

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("release")
 final class DriftDetectorTest {
     private static final String SECRET = "correct-horse-battery";
     private static final String STATE = """

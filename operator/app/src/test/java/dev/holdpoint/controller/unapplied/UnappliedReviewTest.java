@@ -10,9 +10,11 @@ import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.intake.Requester;
 import dev.holdpoint.testing.Shop;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a plan that includes unapplied commits is scanned, reviewed and approved. */
+@Tag("release")
 final class UnappliedReviewTest extends OnBaseBranch {
     @Test
     void the_author_cannot_approve_and_the_apply_leaves_nothing_unapplied() {

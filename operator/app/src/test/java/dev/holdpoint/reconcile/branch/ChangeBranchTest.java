@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whoever wrote what was pushed may not approve it; so whoever nobody knows may not write. */
 @Tag("slow")
+@Tag("release")
 class ChangeBranchTest {
     private static final String REF = "refs/heads/agents/more-memory";
     private static final String BRANCH = "refs/heads/holdpoint/agents/more-memory";

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("release")
 final class ReviewedLocksTest {
     @Test
     void only_the_last_applied_commit_and_the_signed_baseline_count(@TempDir Path folder) {

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An apply pod's work does not grow with the number of changes that were applied before. */
 @Tag("slow")
+@Tag("release")
 class LedgerGrowthTest {
 
     private static final String OTHER = "other";

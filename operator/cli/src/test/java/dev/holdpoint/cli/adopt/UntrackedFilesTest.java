@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The stacks that {@code init} drafts from a checkout with local states and ignored variable files. */
 @Tag("slow")
+@Tag("release")
 class UntrackedFilesTest {
     private static final String SECRET = "correct-horse-battery";
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that a waiting change prints, run as printed against the real operator and attestor, without a terminal. */
 @Tag("slow")
+@Tag("release")
 final class PastedCommandsTest {
     private static final String CHANGE = "agents/more-memory";
     private static final String READ = "locals { key = file(uuidv5(\"url\", local.name)) }\nlocals { name = \"%s\" }\n";

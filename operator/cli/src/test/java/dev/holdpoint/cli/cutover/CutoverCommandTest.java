@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two people must sign settings here. {@code ObserveJourneyTest} has one person, on pods. */
 @Tag("slow")
+@Tag("release")
 final class CutoverCommandTest {
     @TempDir
     private Path folder;

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two people sign settings here, and two approve an import. */
 @Tag("slow")
+@Tag("release")
 final class SeveralStacksCutoverTest {
     private final List<String> typed = new ArrayList<>();
     private ObservedShop shop;

@@ -72,6 +72,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real ledger in Git, real copies in a bucket in memory, and a cluster that has nothing but settings. */
 @Tag("slow")
+@Tag("release")
 class RecoverCommandTest {
 
     private static final String OBJECT = "s3://states/shop";

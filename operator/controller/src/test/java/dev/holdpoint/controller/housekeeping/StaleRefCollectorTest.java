@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a deleted change left in Git goes, and nothing that anybody may still need. */
 @Tag("slow")
+@Tag("release")
 class StaleRefCollectorTest {
     private static final long ORDER = 7;
     private static final String BRANCH = "refs/heads/holdpoint/agents/more-memory";

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every settings object says whether it is in force; if not, whose signature is missing. */
 @Tag("slow")
+@Tag("release")
 class SettingsReporterTest {
     @TempDir
     private Path folder;

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Our verifier and signer beside the real {@code ssh-keygen}. */
 @Tag("slow")
+@Tag("release")
 class SshSignatureOracleTest {
 
     private static final byte[] MESSAGE = "tear down nothing\n".getBytes(UTF_8);

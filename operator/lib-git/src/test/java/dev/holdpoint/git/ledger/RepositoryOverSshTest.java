@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The adapter that the roles have, on real git behind a real SSH server. */
 @Tag("slow")
+@Tag("release")
 class RepositoryOverSshTest implements RepositoryContract {
     private final List<JGitRepository> clones = new ArrayList<>();
     private Path folder;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two read the catalog's files: an editor by the schema, the build by its own reader. They must not disagree. */
 @Tag("slow")
+@Tag("release")
 class EditorSchemaTest {
     /** One of each kind of value that can stand in a file, and the words that mean something in some place. */
     private static final List<String> VALUES = List.of(

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The same effect under other names, in another order or place is judged the same; another effect is not. */
 @Tag("sampled")
 @Tag("slow")
+@Tag("release")
 class CorpusMutationTest {
     private static final int TRIES = Boolean.getBoolean("holdpoint.full") ? 50 : 8;
     private static final long SEED = Long.getLong("holdpoint.seed", 20261219L);

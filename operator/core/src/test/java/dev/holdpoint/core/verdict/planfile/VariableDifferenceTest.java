@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** What an engine makes of a variable's value is the same value; anything else is a forged one. */
 @Tag("slow")
+@Tag("release")
 class VariableDifferenceTest {
     private static final Value A = new Value.Text("a");
     private static final Value B = new Value.Text("b");
