@@ -351,6 +351,11 @@ class LastingRejectionTest extends OnBusyStacks {
         Said late = run("ada", "reject", number);
         assertThat(late.exit()).as(late.text()).isEqualTo(4);
         assertThat(late.text()).contains("holdpoint stop agents/" + proposal.name);
+        settle();
+        assertThat(verifyLedger()).contains("ada: reject agents/" + proposal.name);
+        Said recorded = run("ada", "reject", number);
+        assertThat(recorded.exit()).as(recorded.text()).isEqualTo(4);
+        assertThat(recorded.text()).contains("holdpoint stop agents/" + proposal.name);
 
         DayProposal other = add("dns", 1, null);
         awaitCounted(other);

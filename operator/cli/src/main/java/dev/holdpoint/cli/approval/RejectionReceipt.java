@@ -61,11 +61,15 @@ record RejectionReceipt(TagSigner signer, UserTerminal terminal, Duration timeou
                     "The repository has no ledger yet, so the rejection is not recorded. Nothing is applied before the attestor has read your tag.");
             return;
         }
-        History first = signer.remote().ledger();
+        History ledger = await(
+                signer.remote().ledger(),
+                it -> statements.stream().anyMatch(round -> isReleased(it, round))
+                        || statements.stream()
+                                .allMatch(round -> isRecorded(it, round)
+                                        || it.ended(round.subject().uid())));
+        // The attestor also records a rejection that comes after the release.
         List<String> released = statements.stream()
-                .filter(it -> OrderReleases.of(first, it.subject().uid()).isPresent()
-                        && !first.ended(it.subject().uid())
-                        && !isRecorded(first, it))
+                .filter(it -> isReleased(ledger, it))
                 .map(it -> "\n  holdpoint stop " + it.subject().id())
                 .toList();
         if (!released.isEmpty()) {
@@ -73,11 +77,6 @@ record RejectionReceipt(TagSigner signer, UserTerminal terminal, Duration timeou
                     "your rejection is pushed, but the apply was released before it, and may not stop. To interrupt it, run:"
                             + String.join("", released));
         }
-        History ledger = await(
-                first,
-                it -> statements.stream()
-                        .allMatch(round -> isRecorded(it, round)
-                                || it.ended(round.subject().uid())));
         if (statements.stream().noneMatch(round -> isRecorded(ledger, round))) {
             if (statements.stream()
                     .anyMatch(round -> ledger.ended(round.subject().uid()))) {
@@ -99,6 +98,11 @@ record RejectionReceipt(TagSigner signer, UserTerminal terminal, Duration timeou
                         .filter(person -> person.mayVoteOn(stack))
                         .isPresent())
                 .orElse(true);
+    }
+
+    private static boolean isReleased(History ledger, ApprovalStatement round) {
+        return OrderReleases.of(ledger, round.subject().uid()).isPresent()
+                && !ledger.ended(round.subject().uid());
     }
 
     private boolean isRecorded(History ledger, ApprovalStatement round) {
