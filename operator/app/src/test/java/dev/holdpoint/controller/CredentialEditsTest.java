@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes with a credential, through the real roles and a real Git repository. */
 @Tag("slow")
+@Tag("release")
 final class CredentialEditsTest {
     private static final String TOKEN = "ghp" + "_" + "q7Zp2LmX9vB4".repeat(3);
     private static final String LEAK = "locals {\n  a = \"" + TOKEN + "\"\n}\n";

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real operator with one plan at a time. No timer fires unless a test moves the clock, so every turn comes by a wake. */
 @Tag("slow")
+@Tag("release")
 class QueuedChangesTest {
     @TempDir
     private Path folder;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever approved an order that then was not applied reads on the change why, and not only that. */
 @Tag("slow")
+@Tag("release")
 class WhyFailedTest {
     private static final String END = "the apply run ended before it took the lock; nothing was applied";
 

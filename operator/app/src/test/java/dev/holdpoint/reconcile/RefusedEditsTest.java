@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an agent pushes after its first version is judged like that: what is refused before a plan has no branch. */
 @Tag("slow")
+@Tag("release")
 class RefusedEditsTest {
     private static final String PUSHED = "refs/heads/agents/more-memory";
     private static final String BRANCH = "refs/heads/holdpoint/agents/more-memory";

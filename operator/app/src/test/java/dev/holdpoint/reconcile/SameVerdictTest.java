@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code check} and the operator judge one recorded plan, each from its own reading of the settings, the change and the files. */
 @Tag("slow")
+@Tag("release")
 class SameVerdictTest {
     /** Only the operator knows that the stack is new. */
     private static final String WITHOUT_STATE = "state-lost";

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the attestor sees of a round that lies before the reviewers. */
 @Tag("slow")
+@Tag("release")
 class AttestObserverTest {
     @TempDir
     private Path folder;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The ledger says where the edits of a change reached the base branch, however far that went on before it was recorded. */
 @Tag("slow")
+@Tag("release")
 class MergedAsTest {
     private static final String BRANCH = "origin/holdpoint/agents/more-memory";
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A refusal is a decision: the ledger holds it after branch and object are gone. */
 @Tag("slow")
+@Tag("release")
 class RefusalEntriesTest {
     private static final String PLAN = Sha256.of(new byte[] {1}).hex();
     private static final String REVIEW = "# Refused\n";

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The pages over HTTP, with a review and a ledger that the real roles wrote to Git. */
 @Tag("slow")
+@Tag("release")
 class ConsolePagesTest {
     private static ConsoleShop shop;
     private static ConsoleServer server;

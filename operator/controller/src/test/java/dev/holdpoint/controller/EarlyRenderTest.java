@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A render pod is started beside its plan pod and asks before there is a plan. */
 @Tag("slow")
+@Tag("release")
 class EarlyRenderTest {
     private static final RunApi.RunPod RENDER =
             new RunApi.RunPod(RunKind.RENDER, "a-namespace", "a-pod", "a-pod-uid", "a-job", ShopWorld.UID, 1);

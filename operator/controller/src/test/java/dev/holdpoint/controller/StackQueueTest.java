@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Changes on one stack queue in the order of their approval, and a change that waits for humans blocks nobody. */
 @Tag("slow")
+@Tag("release")
 class StackQueueTest {
     private static final long MINE = 7;
 

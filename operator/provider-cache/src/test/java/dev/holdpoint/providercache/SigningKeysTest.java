@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys and signatures that GnuPG made, as publishers do. */
 @Tag("slow")
+@Tag("release")
 final class SigningKeysTest {
     private static final byte[] SUMS = ("0".repeat(64) + "  provider.zip\n").getBytes(UTF_8);
     private static final String LONG_AGO = "--faked-system-time=20200101T000000!";

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is deleted and in which order; why something stays is {@code RetentionPolicyTest}'s. */
 @Tag("slow")
+@Tag("release")
 class KubeRetentionTest {
     private static final String UID = "6f0c1c1e-9b0d-4c02-9a55-0d3f3a2f4b61";
     private static final long BUDGET = 200_000_000;

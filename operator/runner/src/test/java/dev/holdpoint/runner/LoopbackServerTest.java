@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How large a state an engine may send, over real HTTP: an engine prints the code of a refusal and nothing else of it. */
 @Tag("slow")
+@Tag("release")
 class LoopbackServerTest {
     @TempDir
     Path folder;

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real roles work on a change, and the scrape says what happened. */
 @Tag("slow")
+@Tag("release")
 class RoleMetricsTest {
     private final RoleMetrics metrics = new RoleMetrics("operator");
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("release")
 class ServerLimitsTest {
     /** A server to which somebody opens connections and says nothing. */
     static final class Crowded {

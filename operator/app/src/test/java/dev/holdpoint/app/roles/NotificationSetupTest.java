@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** From the command, through the Secret and the operator, to the webhook. */
 @Tag("slow")
+@Tag("release")
 class NotificationSetupTest {
     @TempDir
     private Path folder;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A signed stack is all that an installer applies: the attestor creates its accounts and its StackState. */
 @Tag("slow")
+@Tag("release")
 class StackProvisionerTest {
     private static final String NEW = "payments";
     private static final List<String> RUNS = List.of("holdpoint-runs-plan", "holdpoint-runs-apply");

@@ -11,9 +11,11 @@ import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.testing.Shop;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When the operator opens, replaces and withdraws a change for unapplied commits. */
+@Tag("release")
 final class BaseBranchWatcherTest extends OnBaseBranch {
     @Test
     void only_a_push_to_the_inputs_of_an_applied_stack_opens_a_change_and_it_opens_one() {

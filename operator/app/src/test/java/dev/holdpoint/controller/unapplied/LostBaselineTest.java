@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A baseline that an apply has replaced does not count again when the base branch loses that apply. */
+@Tag("release")
 final class LostBaselineTest extends OnBaseBranch {
     @Test
     void a_lost_apply_revives_no_reviewed_commit() {

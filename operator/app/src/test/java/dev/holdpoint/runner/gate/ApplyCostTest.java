@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Counts the pushes, fetches and derivations between an approval and the start of the engine. */
 @Tag("slow")
+@Tag("release")
 class ApplyCostTest {
 
     private final AtomicInteger derivations = new AtomicInteger();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A stack whose applied change is gone from the cluster goes on when ledger and Git alone say that it was merged. */
 @Tag("slow")
+@Tag("release")
 class LateMergesTest {
     private static final long ORDER = 7;
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each repository's ledger knows all settings that its decisions rest on, the roster before all. */
 @Tag("slow")
+@Tag("release")
 class SettingsRecorderTest {
     @TempDir
     private Path folder;

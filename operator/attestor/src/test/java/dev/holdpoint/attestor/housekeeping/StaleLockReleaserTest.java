@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A lock that a deleted change left behind is given back when its pod can write no more, and not a moment before. */
 @Tag("slow")
+@Tag("release")
 class StaleLockReleaserTest {
     private static final long ORDER = 7;
     private static final String POD = "a-pod";

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("release")
 class SettingsEditCommandTest {
     private static final String POLICY = """
             # Reviewed every quarter.

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@Tag("release")
 final class AdoptAtlantisTest {
     private static final String MODULE = """
             variable "size" {}

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The attestor's reports on the backend are scripted, and the bucket is a server with one object. */
 @Tag("slow")
+@Tag("release")
 final class WriteBackCutoverTest {
     /** The same state as a pull prints, in other bytes. */
     private static final byte[] OBJECT =

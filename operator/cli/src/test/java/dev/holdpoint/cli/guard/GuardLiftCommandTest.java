@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two people must sign settings here. {@code SoloGuardLiftTest} has one person, from the refusal to the apply. */
 @Tag("slow")
+@Tag("release")
 final class GuardLiftCommandTest {
     private static final String GUARD = "shop-data";
     private static final String DATABASE = "aws_db_instance.orders[\"eu west\"]";

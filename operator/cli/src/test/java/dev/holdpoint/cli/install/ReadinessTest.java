@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code install} and {@code doctor} read the statuses that the roles really write. */
 @Tag("slow")
+@Tag("release")
 final class ReadinessTest {
     private ShopWorld world;
     private KubernetesClient client;

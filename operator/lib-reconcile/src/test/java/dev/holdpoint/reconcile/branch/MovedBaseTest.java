@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A base branch that moved elsewhere changes nothing; one that moved below the stack begins a new round. */
 @Tag("slow")
+@Tag("release")
 class MovedBaseTest {
     @TempDir
     private Path folder;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What is left of a change that somebody deleted goes; a run that may hold the lock stays. */
 @Tag("slow")
+@Tag("release")
 class OrphanedRunCollectorTest {
     private static final String GONE = "0b0f2c3e-6c1e-4a55-9d5c-6f1f0d1c2b3a";
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The line over real TLS on loopback. */
 @Tag("slow")
+@Tag("release")
 class HandoverTest {
     private static final String HOST = "127.0.0.1";
 
