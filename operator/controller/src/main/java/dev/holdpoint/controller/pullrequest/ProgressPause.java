@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Limits how often the pull request of many stacks is read for progress alone. Each of its changes updates its status some twenty times,
+ * Limits how often the pull request of many stacks is read for progress alone. Each of its changes updates its status dozens of times,
  * and every update of the pull request reads the forge and all those changes. Thread-safe.
  */
 final class ProgressPause {
