@@ -92,7 +92,7 @@ class DistantForgeTest extends TeamJourney {
                 "runs.resources.limits.memory=" + (quarterMiB - SIDECAR_MIB) + "Mi",
                 "runs.sidecarResources.limits.memory=" + SIDECAR_MIB + "Mi");
         // The pull request with which `install` adds the settings.
-        awaitMerge("1");
+        awaitSettingsInGit();
     }
 
     private void editTheModule() throws IOException {

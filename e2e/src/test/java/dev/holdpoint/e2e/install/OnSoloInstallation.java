@@ -14,7 +14,7 @@ abstract class OnSoloInstallation extends OnEmptyCluster {
 
     /** Adds fields to the stack by a settings pull request, after the one that adds the settings to the repository. */
     void addToTheStack(String fields) throws IOException {
-        awaitMerge("1");
+        awaitSettingsInGit();
         branch("settings");
         edit(".holdpoint/settings/stacks/live-dev.yaml", "\nspec:\n", "\nspec:\n" + fields.indent(2));
         String pull = open("Edit the settings of dev");

@@ -30,7 +30,7 @@ class SettingsJourneyTest extends OnEmptyCluster {
             ada.type("holdpoint install ~/holdpoint");
             assertThat(ada.type("holdpoint doctor")).contains("if ben loses").doesNotContain("if ada loses");
             ada = new NewUser(ada.home(), ben.kubeconfig(), ada.authority());
-            awaitMerge("1");
+            awaitSettingsInGit();
 
             signed("holdpoint roster add cleo");
             applied(open("queue", "live/dev/queue.tf", QUEUE), "2 to add");

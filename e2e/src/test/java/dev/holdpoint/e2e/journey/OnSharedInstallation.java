@@ -40,8 +40,7 @@ public abstract class OnSharedInstallation extends TeamJourney {
         installation = shared;
         use(shared.site());
         ben = site.colleague("ben");
-        // The pull request with which `install` adds the settings.
-        awaitMerge("1");
+        awaitSettingsInGit();
     }
 
     /** Takes the stacks of a folder of {@link SharedInstallation#FILES}. If they were used before, a copy is added with {@code stack add}. */

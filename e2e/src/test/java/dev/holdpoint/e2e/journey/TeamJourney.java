@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The steps that people take in a journey: in Ada's clone, and on the pull requests of Gitea. */
@@ -58,7 +59,10 @@ public abstract class TeamJourney {
     private void await(String pull, String what, BooleanSupplier condition) {
         assertThat(Wait.quietly(STEP, POLL, condition))
                 .withFailMessage(
-                        () -> "Expected that pull request " + pull + " " + what + ". Its comments:\n" + comments(pull))
+                        () -> "Expected that pull request " + pull + " " + what + ". Its comments, newest first:\n"
+                                + comments(pull).reversed().stream()
+                                        .map(comment -> comment.replaceAll("\n+", " "))
+                                        .collect(Collectors.joining("\n")))
                 .isTrue();
     }
 
@@ -189,6 +193,14 @@ public abstract class TeamJourney {
                 () -> asAda().get(REPOSITORY + "/issues/" + pull)
                         .at("/pull_request/merged")
                         .asBoolean());
+    }
+
+    /** The operator adds the settings with the first pull request, which may not exist yet when {@code install} ends. */
+    protected void awaitSettingsInGit() {
+        await(
+                "the first pull request is opened",
+                () -> asAda().attempt("GET", REPOSITORY + "/issues/1", null).statusCode() == 200);
+        awaitMerge("1");
     }
 
     /** Ada runs a command that signs settings, and Ben the one that it prints. Both type this answer. */

@@ -2,10 +2,12 @@ package dev.holdpoint.e2e.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -132,10 +134,25 @@ class TeamWeekTest extends OnSharedInstallation {
         edit(file, "replicas = 30", "replicas = 2");
         assertThat(propose("Scale the API")).isEqualTo(pull);
         String revised = awaitPlan(pull, "replicas = 2");
+        // Gitea dismisses all approvals some seconds after a push, and a review request voids an earlier approval.
+        awaitBensReview(pull, "is stale", review -> review.path("stale").asBoolean());
+        awaitBensReview(
+                pull,
+                "is requested again",
+                review -> review.path("state").asText().equals("REQUEST_REVIEW"));
         ada.type("git checkout -q . && git fetch -q && git merge-base --is-ancestor " + reviewed + " " + revised);
         assertThat(asAda().get(path(pull) + "/files").findValuesAsText("filename"))
                 .containsExactly(file);
         return pull;
+    }
+
+    private void awaitBensReview(String pull, String what, Predicate<JsonNode> condition) {
+        await(
+                "Ben's review " + what,
+                () -> asAda().get(path(pull) + "/reviews")
+                        .valueStream()
+                        .filter(review -> review.at("/user/login").asText().equals("ben"))
+                        .anyMatch(condition));
     }
 
     private void redCiHoldsTheApprovedChange(String pull) {
