@@ -1,7 +1,7 @@
-# Sourced by path.sh: live/staging of examples/shop, on the cluster that `./holdpoint demo` leaves up.
+# Sourced by path.sh: live/staging of examples/shop, on the cluster that `./holdpoint demo --verbose` leaves up.
 cluster="$cache/clusters/demo"
-[ -e "$cluster/estate" ] || need "no cluster is up; run ./holdpoint demo first"
-[ "$(cat "$cluster/estate")" = example ] || need "the cluster has no Gitea; run ./holdpoint demo --estate=example first"
+[ -e "$cluster/estate" ] || need "no cluster is up; run ./holdpoint demo --verbose first"
+[ "$(cat "$cluster/estate")" = example ] || need "the cluster has no Gitea; run ./holdpoint demo --estate=example --verbose first"
 admin="$cluster/kubeconfigs/client-holdpoint-admin"
 installer="$cluster/kubeconfigs/client-holdpoint-installer"
 repository=shop/infra
@@ -11,6 +11,8 @@ agent=claude
 approver=ben
 distribution=opentofu
 engine="$(newest 'opentofu-*/bin/tofu')"
+[ -n "$("$kubectl" --kubeconfig "$admin" -n holdpoint-state get sstate "$stack" --ignore-not-found -o 'jsonpath={.status.current.serial}')" ] ||
+  need "the stack $stack has no state; run ./holdpoint demo --fast --verbose first"
 
 # Atlantis and the bare engine get the provider from a folder, and the variables from the environment.
 mkdir -p "$work/mirror/registry.opentofu.org"

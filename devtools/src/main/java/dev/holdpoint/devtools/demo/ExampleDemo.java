@@ -31,7 +31,10 @@ public final class ExampleDemo {
     /** Plays all steps and returns how many checks failed. */
     public int play(Progress progress) {
         try (ChangeWatch changes = team.changes()) {
-            progress.step("importing the example's three states", new FirstImports(team.inDetail(), existing)::play);
+            List<String> stacks = show.isVerbose() ? ExampleShop.STACKS : List.of(ExampleOrders.STACK);
+            progress.step(
+                    "importing the state of " + String.join(", ", stacks),
+                    () -> new FirstImports(team.inDetail(), existing).play(stacks));
             new DatabaseStory(team).play();
             if (show.isVerbose()) {
                 new SharedEdit(team).play();

@@ -4,7 +4,6 @@ import dev.holdpoint.devtools.cluster.ClientIdentity;
 import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.devtools.install.ExampleOrders;
-import dev.holdpoint.devtools.install.ExampleShop;
 import dev.holdpoint.devtools.install.TofuFolder;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -16,10 +15,9 @@ import java.util.concurrent.CompletableFuture;
 record FirstImports(DemoTeam team, ExistingState existing) {
 
     /** A second demo on the same cluster finds the states imported, or their imports open. */
-    void play() {
-        List<String> stacks = ExampleShop.STACKS.stream()
-                .filter(stack -> team.serial(stack).isEmpty())
-                .toList();
+    void play(List<String> wanted) {
+        List<String> stacks =
+                wanted.stream().filter(stack -> team.serial(stack).isEmpty()).toList();
         if (stacks.isEmpty()) {
             return;
         }
