@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Renders the reviews of three corpus plans in a forge's style, with headless Chromium. Needs node, npm and chromium.
-# `make.sh PULL_REQUEST_URL CONSOLE_URL` takes the other pictures instead: run the demo, and propose one more change first.
+# `make.sh PULL_REQUEST_URL CONSOLE_URL` takes the other pictures instead: run `demo --verbose`, and propose one more change first.
 set -euo pipefail
 [[ $# == [02] ]] || { echo 'Usage: make.sh [PULL_REQUEST_URL CONSOLE_URL]' >&2; exit 2; }
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"

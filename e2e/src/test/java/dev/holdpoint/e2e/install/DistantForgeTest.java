@@ -91,7 +91,6 @@ class DistantForgeTest extends TeamJourney {
         site.installForThree(
                 "runs.resources.limits.memory=" + (quarterMiB - SIDECAR_MIB) + "Mi",
                 "runs.sidecarResources.limits.memory=" + SIDECAR_MIB + "Mi");
-        // The pull request with which `install` adds the settings.
         awaitSettingsInGit();
     }
 
