@@ -31,6 +31,12 @@ final class ClassArchive {
     private static final String REHEARSAL = "dev.holdpoint.app.main.CdsTraining";
 
     /**
+     * The image's jar as seen from its working directory. The JVM resolves the path that the archive records, and while that fails, it
+     * tries again for every class.
+     */
+    private static final String JAR = Images.JAR.substring(1);
+
+    /**
      * Archived whether or not the training run loads them. That run applies one change without a forge, so it misses much of
      * what the roles and an apply pod's gate can do.
      */
@@ -48,7 +54,7 @@ final class ClassArchive {
 
     /** @param flags of the JVM as the image starts it */
     Path of(Path runtime, Path jar, List<String> flags) {
-        String key = Digest.of(Digest.of(jar) + runtime.getFileName() + flags + ALWAYS)
+        String key = Digest.of(Digest.of(jar) + runtime.getFileName() + flags + ALWAYS + JAR)
                 .substring(0, 16);
         Path folder = cache.folder("images").resolve("classes-" + key);
         if (!Files.isDirectory(folder)) {
@@ -61,20 +67,23 @@ final class ClassArchive {
         Path unfinished = folder.resolveSibling(folder.getFileName() + ".unfinished");
         FileTree.delete(unfinished);
         try {
-            Files.createDirectories(unfinished);
-            Path copy = Files.copy(jar, unfinished.resolve("holdpoint.jar"));
+            Path copy = unfinished.resolve(JAR);
+            Files.createDirectories(copy.getParent());
+            Files.copy(jar, copy);
             ImageTime.set(copy);
             String classes = unfinished.resolve("classes").toString();
             java(
+                    unfinished,
                     runtime,
                     flags,
-                    List.of("-Xshare:off", "-XX:DumpLoadedClassList=" + classes, "-cp", copy.toString()),
+                    List.of("-Xshare:off", "-XX:DumpLoadedClassList=" + classes, "-cp", JAR),
                     // The roles and run pods start programs of Linux, and run nowhere else.
                     OperatingSystem.ofThisMachine() == OperatingSystem.LINUX
                             ? List.of(REHEARSAL, "all")
                             : List.of(REHEARSAL));
             addUnloaded(Path.of(classes), copy);
             java(
+                    unfinished,
                     runtime,
                     flags,
                     List.of(
@@ -82,9 +91,9 @@ final class ClassArchive {
                             "-XX:SharedClassListFile=" + classes,
                             "-XX:SharedArchiveFile=" + unfinished.resolve("holdpoint.jsa"),
                             "-cp",
-                            copy.toString()),
+                            JAR),
                     List.of());
-            Files.delete(copy);
+            FileTree.delete(copy.getParent());
             Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot make " + folder, e);
@@ -106,11 +115,11 @@ final class ClassArchive {
         }
     }
 
-    private static void java(Path runtime, List<String> flags, List<String> more, List<String> main) {
+    private static void java(Path folder, Path runtime, List<String> flags, List<String> more, List<String> main) {
         List<String> words = new ArrayList<>(List.of(runtime.resolve("bin/java").toString()));
         words.addAll(flags);
         words.addAll(more);
         words.addAll(main);
-        Command.of(words.toArray(String[]::new)).within(PATIENCE).run();
+        Command.of(words.toArray(String[]::new)).in(folder).within(PATIENCE).run();
     }
 }

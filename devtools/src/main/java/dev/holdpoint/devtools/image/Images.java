@@ -34,7 +34,7 @@ public final class Images {
     /** Non-root, as distroless images number it. */
     private static final String USER = "65532:65532";
 
-    private static final String JAR = "/app/holdpoint.jar";
+    static final String JAR = "/app/holdpoint.jar";
     private static final String CLASSES = "/app/holdpoint.jsa";
 
     private final Path projectRoot;
