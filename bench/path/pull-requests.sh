@@ -37,6 +37,8 @@ plans_shown() { # NUMBER COUNT
 }
 
 declare -A clones=([holdpoint]="$work/clone" [atlantis]="$peer/clone")
+# Seconds before a round, in which Gitea processes the push and the other product finishes its round.
+declare -A rest=([holdpoint]=8 [atlantis]=30)
 declare -A review_text=([holdpoint]='**Waiting for approval' [atlantis]='module.shared.terraform_data.shared')
 
 holdpoint_open() { gitea_api "$author" POST "repos/$repository/pulls" "$1"; } # JSON
@@ -61,7 +63,7 @@ round() { # PRODUCT COUNT
   write_module "$folder" "$2" "$name"
   as_author "$folder" commit -qam "$name"
   as_author "$folder" push -q origin "$name" 2>"$work/push.log" || { cat "$work/push.log" >&2; exit 1; }
-  sleep 30 # Gitea processes the push, and the other product finishes its round.
+  sleep "${rest[$1]}"
   python3 -B "$here/bench/path/cpu.py" >"$work/$1-$2.$turn.cpu" &
   sampler=$!
   peers+=("$sampler")
