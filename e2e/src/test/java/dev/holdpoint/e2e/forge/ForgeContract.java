@@ -18,6 +18,7 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.CommitStatus;
 import dev.holdpoint.ports.forge.Forge.PullRequest;
+import dev.holdpoint.ports.forge.Forge.Renewal;
 import dev.holdpoint.ports.forge.Forge.UserComment;
 import java.io.IOException;
 import java.time.Duration;
@@ -207,8 +208,8 @@ abstract class ForgeContract extends OnForge {
         }
 
         List<Long> accounts = List.of(hosted.id("carl"), 987_654L, hosted.id("dora"));
-        forge.requestReviews(number, accounts, Optional.empty());
-        forge.requestReviews(number, accounts, Optional.empty());
+        forge.requestReviews(number, accounts, Renewal.NONE);
+        forge.requestReviews(number, accounts, Renewal.NONE);
         assertThat(hosted.page(number).reviewers()).containsExactlyInAnyOrder(hosted.id("carl"), hosted.id("dora"));
     }
 
@@ -226,7 +227,7 @@ abstract class ForgeContract extends OnForge {
     @Test
     void a_review_stays_with_the_commit_that_the_reviewer_saw() {
         long number = open().number();
-        forge.requestReviews(number, List.of(hosted.id("attestor")), Optional.empty());
+        forge.requestReviews(number, List.of(hosted.id("attestor")), Renewal.NONE);
         hosted.review("carl", number, ReviewAction.APPROVE);
         hosted.review("carl", number, ReviewAction.COMMENT);
         hosted.review("dora", number, ReviewAction.APPROVE);
@@ -330,7 +331,7 @@ abstract class ForgeContract extends OnForge {
                 () -> forge.writeComment(number, Optional.empty(), MARKER),
                 () -> forge.setLabel(pull, Optional.of(LOW)),
                 () -> forge.setStatus(head, new CommitStatus(CommitStatus.State.SUCCESS, "A status", pull.url())),
-                () -> forge.requestReviews(number, List.of(hosted.id("carl")), Optional.empty()),
+                () -> forge.requestReviews(number, List.of(hosted.id("carl")), Renewal.NONE),
                 () -> forge.reviews(number),
                 () -> forge.activity(Optional.empty()));
 

@@ -13,6 +13,7 @@ import dev.holdpoint.e2e.forge.ForgeHttpsServer.Response;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.CommitStatus;
+import dev.holdpoint.ports.forge.Forge.Renewal;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -275,7 +276,7 @@ class GitHubAdapterTest extends OnForge {
 
     @Test
     void a_reviewer_who_cannot_be_asked_does_not_keep_the_others_from_being_asked() {
-        forge.requestReviews(number, List.of(hosted.id("ada"), hosted.id("ben"), 42L), Optional.empty());
+        forge.requestReviews(number, List.of(hosted.id("ada"), hosted.id("ben"), 42L), Renewal.NONE);
 
         assertThat(hosted.page(number).reviewers()).containsExactly(hosted.id("ben"));
     }
@@ -295,7 +296,7 @@ class GitHubAdapterTest extends OnForge {
     @Test
     void a_token_that_may_not_list_collaborators_requests_no_review() {
         ((GitHubRepository) hosted).state.collaboratorsHidden = true;
-        forge.requestReviews(number, List.of(hosted.id("ben")), Optional.empty());
+        forge.requestReviews(number, List.of(hosted.id("ben")), Renewal.NONE);
 
         assertThat(hosted.page(number).reviewers()).isEmpty();
     }

@@ -15,6 +15,7 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.CommitStatus;
 import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
+import dev.holdpoint.ports.forge.Forge.Renewal;
 import dev.holdpoint.ports.forge.ForgeProfile;
 import dev.holdpoint.ports.git.PushResult;
 import dev.holdpoint.ports.git.RefMove;
@@ -232,11 +233,11 @@ class GitLabAdapterTest extends OnGitLab {
         hosted.review("carl", NUMBER, APPROVE);
         Instant approved = project.tick();
         List<Long> carl = List.of(hosted.id("carl"));
-        operator.requestReviews(NUMBER, carl, Optional.empty());
-        operator.requestReviews(NUMBER, carl, Optional.of(approved.minusSeconds(1)));
+        operator.requestReviews(NUMBER, carl, Renewal.NONE);
+        operator.requestReviews(NUMBER, carl, new Renewal(approved.minusSeconds(1), true));
         assertThat(project.mergeRequests.get(NUMBER).approvals).hasSize(1);
 
-        operator.requestReviews(NUMBER, carl, Optional.of(approved));
+        operator.requestReviews(NUMBER, carl, new Renewal(approved, true));
         assertThat(project.mergeRequests.get(NUMBER).approvals).isEmpty();
     }
 
@@ -311,7 +312,7 @@ class GitLabAdapterTest extends OnGitLab {
     void a_reviewer_whom_a_person_chose_stays() {
         project.mergeRequests.get(NUMBER).reviewers.add(hosted.account("ben"));
 
-        operator.requestReviews(NUMBER, List.of(hosted.id("carl")), Optional.empty());
+        operator.requestReviews(NUMBER, List.of(hosted.id("carl")), Renewal.NONE);
 
         assertThat(hosted.page(NUMBER).reviewers()).containsExactly(hosted.id("ben"));
     }

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.forge.Forge.Renewal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** How an approval on GitLab, which names no commit, is bound to one. */
@@ -30,7 +30,7 @@ class GitLabReviewsTest extends OnGitLab {
     }
 
     private void requestReviews() {
-        operator.requestReviews(NUMBER, List.of(hosted.id("carl"), hosted.id("dora")), Optional.empty());
+        operator.requestReviews(NUMBER, List.of(hosted.id("carl"), hosted.id("dora")), Renewal.NONE);
     }
 
     @Test

@@ -3,13 +3,15 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.e2e.forge.HostedRepository.Protection;
+import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;
 import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
 import dev.holdpoint.ports.forge.Forge.MergeResult;
+import dev.holdpoint.ports.forge.Forge.Renewal;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +47,42 @@ class GiteaMergeTest extends MergeContract {
     }
 
     @Test
+    void a_review_request_that_arrives_after_an_approval_does_not_void_it() {
+        hosted.protect(new Protection(List.of(), 2, true, false, true));
+        Instant published = Instant.now().minusSeconds(60);
+        hosted.review("carl", number, ReviewAction.REQUEST_CHANGES);
+        hosted.review("carl", number, ReviewAction.APPROVE);
+        hosted.review("dora", number, ReviewAction.APPROVE);
+
+        operator.requestReviews(number, List.of(hosted.id("carl"), hosted.id("ben")), new Renewal(published, true));
+        operator.requestReviews(number, List.of(hosted.id("dora")), Renewal.NONE);
+
+        assertThat(unmet()).isEmpty();
+        assertThat(hosted.page(number).reviewers()).contains(hosted.id("ben"));
+        setOurStatus(State.SUCCESS);
+        assertThat(merge()).isInstanceOf(MergeResult.Merged.class);
+    }
+
+    @Test
+    void a_review_request_renews_an_approval_of_an_earlier_plan_or_head() throws IOException {
+        hosted.protect(new Protection(List.of(), 2, false, false, true));
+        hosted.review("carl", number, ReviewAction.APPROVE);
+        pushEmptyCommit();
+        hosted.review("dora", number, ReviewAction.APPROVE);
+        assertThat(unmet()).isEmpty();
+
+        operator.requestReviews(number, List.of(hosted.id("carl")), Renewal.NONE);
+        operator.requestReviews(
+                number, List.of(hosted.id("dora")), new Renewal(Instant.now().plusSeconds(60), false));
+        // A later call leaves the pending request alone.
+        operator.requestReviews(number, List.of(hosted.id("dora")), Renewal.NONE);
+
+        assertThat(unmet())
+                .extracting(UnmetRule::text)
+                .containsExactly("the base branch requires 2 approving reviews and has 0");
+    }
+
+    @Test
     void an_attestor_that_administers_the_repository_sees_the_hidden_options() throws IOException {
         GiteaRepository repository = (GiteaRepository) hosted;
         hosted.protect(new Protection(List.of(), 0, false, false, true));
@@ -55,7 +93,7 @@ class GiteaMergeTest extends MergeContract {
                         "PATCH",
                         repository.repo + "/branch_protections/main",
                         Map.of("block_on_official_review_requests", true, "block_on_outdated_branch", true));
-        operator.requestReviews(number, List.of(hosted.id("carl")), Optional.empty());
+        operator.requestReviews(number, List.of(hosted.id("carl")), Renewal.NONE);
         pushToMain("other.tf", "");
         setOurStatus(State.SUCCESS);
         assertThat(unmet()).isEmpty();

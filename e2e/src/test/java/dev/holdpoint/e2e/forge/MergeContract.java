@@ -17,6 +17,7 @@ import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.CommitStatus.State;
 import dev.holdpoint.ports.forge.Forge.MergeResult;
 import dev.holdpoint.ports.forge.Forge.Remark;
+import dev.holdpoint.ports.forge.Forge.Renewal;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
 import java.io.IOException;
 import java.time.Duration;
@@ -119,7 +120,7 @@ abstract class MergeContract extends OnForge {
         hosted.review("carl", number, ReviewAction.REQUEST_CHANGES);
         hosted.review("dora", number, ReviewAction.REQUEST_CHANGES);
         hosted.review("carl", number, ReviewAction.COMMENT);
-        operator.requestReviews(number, List.of(hosted.id("carl")), Optional.empty());
+        operator.requestReviews(number, List.of(hosted.id("carl")), Renewal.NONE);
         hosted.setDraft(number, true);
         operator.edit(number, "Less", "Because.");
         assertThat(pull().title()).endsWith("Less");

@@ -167,7 +167,7 @@ final class ExtraPullRequest {
                 forge,
                 done);
         if (!accounts.isEmpty()) {
-            forge.requestReviews(pull().number(), accounts, Optional.empty());
+            forge.requestReviews(pull().number(), accounts, Forge.Renewal.NONE);
         }
     }
 }

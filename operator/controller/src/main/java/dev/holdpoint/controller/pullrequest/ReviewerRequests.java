@@ -65,16 +65,17 @@ final class ReviewerRequests {
                 .collect(Collectors.toSet());
         List<Long> accounts =
                 accounts(eligible(context).stream().filter(person -> !kept.contains(person.name())), forge, done);
-        Optional<Instant> renewBefore = group.stream()
+        Forge.Renewal renewal = group.stream()
                 .map(InfrastructureChange::getStatus)
                 .filter(it -> it.plan != null && it.plan.round.equals(status.round))
                 .map(it -> Instant.parse(it.plan.publishedAt))
                 .max(Comparator.naturalOrder())
-                .filter(any -> kept.isEmpty());
-        String request = List.of(group.getFirst().getMetadata().getUid(), status.round, shown, accounts, renewBefore)
+                .map(published -> new Forge.Renewal(published, kept.isEmpty()))
+                .orElse(Forge.Renewal.NONE);
+        String request = List.of(group.getFirst().getMetadata().getUid(), status.round, shown, accounts, renewal)
                 .toString();
         if (!accounts.isEmpty() && (group.size() == 1 || sent.get(request).isEmpty())) {
-            forge.requestReviews(number, accounts, renewBefore);
+            forge.requestReviews(number, accounts, renewal);
             sent.put(request, true);
         }
         return Optional.of(status.round);
@@ -110,7 +111,7 @@ final class ReviewerRequests {
         List<Long> accounts = accounts(
                 people.stream().flatMap(name -> context.settings().roster().person(name).stream()), forge, done);
         if (!accounts.isEmpty()) {
-            forge.requestReviews(pull.number(), accounts, Optional.of(opened));
+            forge.requestReviews(pull.number(), accounts, new Forge.Renewal(opened, true));
         }
         sent.put(request, true);
     }
@@ -165,7 +166,7 @@ final class ReviewerRequests {
                         .map(ForgeAccount::id)
                         .limit(MAX_REVIEWERS)
                         .toList(),
-                Optional.empty());
+                Forge.Renewal.NONE);
         sent.put(request, true);
     }
 }

@@ -39,6 +39,7 @@ public final class GiteaForge implements Forge {
     private final RestClient api;
     private final String repo;
     private final GiteaPushes pushes;
+    private final GiteaReviews reviews;
     private final GiteaRules rules;
     private final GiteaMerge merge;
     private final Supplier<String> token;
@@ -68,6 +69,7 @@ public final class GiteaForge implements Forge {
                         + " write to " + address.path(),
                 clock);
         this.pushes = new GiteaPushes(api, repo);
+        this.reviews = new GiteaReviews(api, repo, address.forge());
         GiteaConflicts conflicts = new GiteaConflicts(clock);
         this.rules = new GiteaRules(api, repo, conflicts);
         this.merge = new GiteaMerge(api, repo, conflicts);
@@ -310,27 +312,13 @@ public final class GiteaForge implements Forge {
     }
 
     @Override
-    public void requestReviews(long number, List<Long> accounts, Optional<Instant> renewBefore) {
-        List<String> names = GiteaJson.list(api.get(repo + "/reviewers").body())
-                .valueStream()
-                .filter(user -> accounts.contains(user.path("id").asLong()))
-                .map(user -> user.path("login").asText())
-                .toList();
-        for (String name : names) {
-            // 422: this account cannot be asked. The others still can.
-            api.send(
-                    "POST",
-                    repo + "/pulls/" + number + "/requested_reviewers",
-                    Map.of("reviewers", List.of(name)),
-                    422);
-        }
+    public void requestReviews(long number, List<Long> accounts, Renewal renewal) {
+        reviews.request(number, accounts, renewal.before());
     }
 
     @Override
     public List<ForgeReview> reviews(long number) {
-        return all(repo + "/pulls/" + number + "/reviews").stream()
-                .flatMap(json -> GiteaJson.review(json, address(), number).stream())
-                .toList();
+        return reviews.all(number);
     }
 
     @Override

@@ -293,7 +293,7 @@ public final class GitHubForge implements Forge {
     }
 
     @Override
-    public void requestReviews(long number, List<Long> accounts, Optional<Instant> renewBefore) {
+    public void requestReviews(long number, List<Long> accounts, Renewal renewal) {
         // Some tokens may not list collaborators, which the audit reports. People can review without being asked.
         List<String> names = api.allIfReadable(repo + "/collaborators").orElse(List.of()).stream()
                 .filter(user -> accounts.contains(user.path("id").asLong()))

@@ -233,9 +233,11 @@ public final class GitLabForge implements Forge {
 
     /** GitLab ignores accounts without access. GitLab Free keeps only the first reviewer, so those that people chose go first. */
     @Override
-    public void requestReviews(long number, List<Long> accounts, Optional<Instant> renewBefore) {
+    public void requestReviews(long number, List<Long> accounts, Renewal renewal) {
         GitLabReviews reviews = new GitLabReviews(project, number);
-        clearOutdatedApprovals(number, reviews, accounts, renewBefore);
+        // GitLab can only clear all approvals at once.
+        clearOutdatedApprovals(
+                number, reviews, accounts, renewal.everyone() ? Optional.of(renewal.before()) : Optional.empty());
         if (!reviews.reviewers().containsAll(accounts)) {
             List<Long> reviewers = Stream.concat(reviews.reviewers().stream(), accounts.stream())
                     .distinct()

@@ -164,12 +164,19 @@ public interface Forge {
 
     /**
      * Requests reviews from those of the accounts that can review the repository. Where a person cannot approve twice, their approval
-     * of an earlier head is cleared, or they are asked to renew it.
-     *
-     * @param renewBefore older approvals of the current head are outdated too; if empty, the approvals of accounts that are not asked
-     *     are kept
+     * of an earlier head is cleared, or they are asked to renew it. A current approval still counts afterwards.
      */
-    void requestReviews(long number, List<Long> accounts, Optional<Instant> renewBefore);
+    void requestReviews(long number, List<Long> accounts, Renewal renewal);
+
+    /**
+     * The approvals of the current head that a request for reviews outdates.
+     *
+     * @param before older approvals are outdated
+     * @param everyone false if the approvals of accounts that are not asked must be kept
+     */
+    record Renewal(Instant before, boolean everyone) {
+        public static final Renewal NONE = new Renewal(Instant.MIN, false);
+    }
 
     /**
      * All submitted reviews that approve or request changes, dismissed ones included, except those by accounts that the forge marks

@@ -142,9 +142,9 @@ public final class ObservedForge implements Forge {
     }
 
     @Override
-    public void requestReviews(long number, List<Long> accounts, Optional<Instant> renewBefore) {
+    public void requestReviews(long number, List<Long> accounts, Renewal renewal) {
         forget(number);
-        source.requestReviews(number, accounts, renewBefore);
+        source.requestReviews(number, accounts, renewal);
     }
 
     @Override
