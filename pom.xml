@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.holdpoint</groupId>
   <artifactId>holdpoint-parent</artifactId>
-  <version>0.6.0-SNAPSHOT</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Holdpoint</name>
   <description>The hold point between an AI agent and production infrastructure.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.holdpoint</groupId>
     <artifactId>holdpoint-parent</artifactId>
-    <version>0.6.0-SNAPSHOT</version>
+    <version>0.7.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>holdpoint-provider-cache</artifactId>

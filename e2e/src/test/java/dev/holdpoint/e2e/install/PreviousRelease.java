@@ -18,8 +18,8 @@ import java.util.List;
  * @param root its source tree
  */
 public record PreviousRelease(Path root) {
-    public static final String LATEST = "646d7d6190796475d7010f4480b41ec324882739";
-    static final int LATEST_PREVIEW_FORMAT = 16;
+    public static final String LATEST = "2181a60769582149f8c6c9a6126bce40d8ab5b06";
+    static final int LATEST_PREVIEW_FORMAT = 17;
     public static final String FIRST = "f4f5efe1dcc19fb515f152283f1f41468f131469";
 
     private static final String JAVA =

@@ -23,7 +23,8 @@ class ChangelogTest {
     void only_the_table_of_releases_has_commits_and_nothing_has_a_date() throws IOException {
         String changelog = read("CHANGELOG.md");
 
-        assertThat(firstGroups(TABLE_ROW, changelog)).containsExactly("0.5.0", "0.4.0", "0.3.0", "0.2.0", "0.1.0");
+        assertThat(firstGroups(TABLE_ROW, changelog))
+                .containsExactly("0.6.0", "0.5.0", "0.4.0", "0.3.0", "0.2.0", "0.1.0");
         assertThat(Pattern.compile(DATE + "|" + COMMIT)
                         .matcher(changelog.replaceAll(TABLE_ROW, ""))
                         .results()

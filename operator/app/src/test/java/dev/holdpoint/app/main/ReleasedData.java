@@ -31,7 +31,12 @@ record ReleasedData(String commit, String root, String head, int entries) {
                         "646d7d61",
                         "180a3e3b44b583765f41ef14ffd90a38e125300c3737fb96b039fed115c2340c",
                         "c375dcfce9615c6b6675d085731d1d1c4b3f71c23fc1fbdc4b6b2eb3b84fc06b",
-                        73));
+                        73),
+                new ReleasedData(
+                        "2181a607",
+                        "761a360ac9a0d8be37ea7334b9b8173cdfae2e98a2d20242775e8319bd3d431a",
+                        "771b3e75ee90762437288617e08d611055a334fb184b7f2cc13c2e57fb38d713",
+                        123));
     }
 
     Path file(String name) {
