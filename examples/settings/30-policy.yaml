@@ -5,7 +5,7 @@ metadata:
 spec:
   version: 1
   # The behaviour of this release (docs/policy/policies-and-guards.md#editions).
-  edition: 2
+  edition: 3
   # Without tiers the defaults apply: one approval for tiers low and normal; two for tier high, one of them a signed tag.
   releases:
     - image: ${image}

@@ -79,7 +79,7 @@ spec:
                 x-kubernetes-list-type: atomic
               edition:
                 description: "Turns on the behaviour of newer releases that loosens a setting. A stack has the lowest edition of its policies. Default: 1. See docs/policy/policies-and-guards.md."
-                maximum: 2.0
+                maximum: 3.0
                 minimum: 1.0
                 type: integer
               freezes:

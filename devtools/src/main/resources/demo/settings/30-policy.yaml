@@ -4,7 +4,7 @@ metadata:
   name: shop
 spec:
   version: 1
-  edition: 2
+  edition: 3
   # This estate keeps the strictest refusals of removals, moves and repairs.
   maintenance: false
   tiers:

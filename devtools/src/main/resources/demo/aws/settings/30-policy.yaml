@@ -4,7 +4,7 @@ metadata:
   name: shop
 spec:
   version: 1
-  edition: 2
+  edition: 3
   tiers:
     - {tier: None, approvals: 0, signedTags: 0, touch: NotRequired}
     - {tier: Low, approvals: 1, signedTags: 1, touch: NotRequired}

@@ -12,7 +12,7 @@ import java.util.List;
 /** Tiers, quorums and limits. A signed document; several combine as union of denials and maximum of minima. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class PolicySpec {
-    public static final int LATEST_EDITION = 2;
+    public static final int LATEST_EDITION = 3;
 
     @Required
     @Min(1)

@@ -6,7 +6,6 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.EndingRule;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
 import dev.holdpoint.review.text.Sentences;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -48,7 +46,7 @@ public final class SettingsFindings {
                 findings.add(references.isUnused(object) ? unused(id, object) : used(id, object, all.keySet())));
         all.forEach((id, object) -> {
             if (object instanceof ChangePolicy policy && !references.isUnused(policy)) {
-                edition(id, policy.getSpec()).ifPresent(findings::add);
+                EditionFindings.of(id, policy.getSpec()).ifPresent(findings::add);
                 findings.addAll(endingRules(id, policy));
             }
         });
@@ -62,28 +60,6 @@ public final class SettingsFindings {
                                 + Sentences.visible(String.valueOf(it.message)),
                         "read them with `holdpoint settings approve` in a clone; sign, correct or revert them"))));
         return findings;
-    }
-
-    /** A policy that states its edition has chosen it. */
-    private static Optional<Finding> edition(String id, PolicySpec policy) {
-        if (policy.edition != null) {
-            return Optional.empty();
-        }
-        List<String> changes = new ArrayList<>();
-        if (policy.maintenance == null) {
-            changes.add("let people approve large reverts, moves of guarded resources and repairs");
-        }
-        if (policy.keepApprovals != null && !policy.keepApprovals.isEmpty()) {
-            changes.add("keep the approvals of plans without effects");
-        }
-        changes.add("plan an expired round again, and close a change only after 30 idle days");
-        changes.add("only note an unchanged `external` data source");
-        changes.add("keep a permission to plan while the edits and capabilities stay the same");
-        changes.add("keep lifts across unrelated applies, and skip the 24-hour wait where no data is at risk");
-        return Optional.of(
-                Finding.warning(
-                        id + " has edition 1. Edition 2 would " + String.join("; ", changes),
-                        "sign the policy with `edition: 2`, or with `edition: 1` to keep it as it is (docs/policy/policies-and-guards.md#editions)"));
     }
 
     private static List<Finding> endingRules(String id, ChangePolicy policy) {

@@ -30,7 +30,7 @@ record StarterPolicy(int highApprovals) {
     # touch: Required demands an approval by a FIDO2 key with a PIN (ssh-keygen -t ed25519-sk -O verify-required).
     - {tier: Critical, approvals: %2$s, signedTags: 1, touch: NotRequired}
     # The behaviour of this release, such as moves and repairs that people can approve (docs/policy/policies-and-guards.md#editions).
-    edition: 2
+    edition: 3
     # Approvals still count when another change was applied first and the new plan has the same effects.
     keepApprovals: [Low, Normal]
     # Deletes old state versions from etcd; final ones only if they have a copy off the cluster (docs/operate/state-versions.md).

@@ -254,6 +254,17 @@ final class ReadinessTest {
         policy.getSpec().edition = 1;
         client.resource(policy).update();
         assertThat(SettingsFindings.of(client)).noneMatch(it -> it.what().contains("Edition 2"));
+
+        policy.getSpec().edition = 2;
+        client.resource(policy).update();
+        assertThat(SettingsFindings.of(client))
+                .filteredOn(it -> it.what().contains("has edition 2. Edition 3 would take newly listed types"))
+                .singleElement()
+                .matches(it -> it.well() && it.remedy().isEmpty());
+
+        policy.getSpec().edition = 3;
+        client.resource(policy).update();
+        assertThat(SettingsFindings.of(client)).noneMatch(it -> it.what().contains("Edition"));
     }
 
     @Test

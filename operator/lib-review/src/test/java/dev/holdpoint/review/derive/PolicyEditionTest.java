@@ -29,11 +29,13 @@ class PolicyEditionTest {
         assertThat(EffectivePolicies.edition(List.of(second, policy(1, null)))).isEqualTo(Edition.FIRST);
         assertThat(EffectivePolicies.edition(List.of(policy(null, true), second)))
                 .isEqualTo(Edition.FIRST);
+        assertThat(EffectivePolicies.edition(List.of(policy(3, null)))).isEqualTo(Edition.THIRD);
+        assertThat(EffectivePolicies.edition(List.of(policy(3, null), second))).isEqualTo(Edition.SECOND);
         assertThat(EffectivePolicies.edition(List.of())).isEqualTo(Edition.FIRST);
     }
 
     @ParameterizedTest
-    @CsvSource({"2,, true", "2, false, false", "1,, false", ",, false", ", true, true"})
+    @CsvSource({"3,, true", "2,, true", "2, false, false", "1,, false", ",, false", ", true, true"})
     void a_stated_maintenance_wins_over_the_edition(Integer edition, Boolean stated, boolean allowed) {
         assertThat(EffectivePolicies.allowMaintenance(List.of(policy(2, null), policy(edition, stated))))
                 .isEqualTo(allowed);

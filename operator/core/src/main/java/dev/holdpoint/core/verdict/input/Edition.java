@@ -3,11 +3,15 @@ package dev.holdpoint.core.verdict.input;
 /** The one switch for behaviour that loosens a released setting. A released edition never changes. */
 public enum Edition {
     FIRST,
-    SECOND;
+    SECOND,
+    THIRD;
 
     /** @param number of a policy; null if it has none */
     public static Edition of(Integer number) {
-        return number != null && number >= 2 ? SECOND : FIRST;
+        if (number == null || number < 2) {
+            return FIRST;
+        }
+        return number == 2 ? SECOND : THIRD;
     }
 
     public boolean includes(Edition other) {
