@@ -5,9 +5,9 @@ test_help() {
 Usage: holdpoint test [-h] [--fast | --integration | --release | --exhaustive |
                       --full | --suite NAME | --only GLOB] [--keep]
 Checks the format, and tests every promise, the path from a change to its merge,
-and the attacks on a real API server. Needs Git, OpenSSH and a conda client, but
-not root. A test that this machine cannot run is skipped with the reason; with
-CI=true it fails the run.
+and the attacks on a real API server. Fetches missing tools into the cache, and
+needs no root. A test that this machine cannot run is skipped with the reason;
+with CI=true it fails the run.
       --fast        Only the quick tests that need no server, with a tenth of
                       the fuzz inputs and no format check.
       --integration The other tests that CI runs. The journeys on pods need
@@ -81,11 +81,7 @@ play() {
     -f "$here/pom.xml" "$@" 2>&1 | tee -a "$here/target/test.log" | test_progress
 }
 
-# Takes PROGRAM from the conda-forge package NAME VERSION unless it is on the PATH. Without it, its tests are skipped.
-provide() {
-  if ! command -v "$1" >/dev/null && conda_install "$2" "$3"; then export PATH="$PATH:$cache/tools/conda/$2-$3/bin"; fi
-}
-
+# Without one of these programs, its tests are skipped.
 provide_test_tools() {
   provide terraform terraform 1.11
   provide gpg gnupg 2.4
@@ -209,13 +205,14 @@ run_test() {
   esac
   [ "$mode" != only ] || check_globs "${2:-,}"
   case "$mode" in
-    default | fast) no_system_packages=yes ;;
+    default | fast) ;;
     *) provide_test_tools ;;
   esac
   find_jdk
   find_maven
   find_git
-  command -v ssh-keygen >/dev/null || need "ssh-keygen is needed; install OpenSSH (Debian: apt-get install openssh-client)"
+  find_openssh
+  [ "$mode" = fast ] || find_cluster_tools || say "the tests that need programs from conda-forge will be skipped"
   say "running tests ($mode); the whole log is $here/target/test.log"
   case "$mode" in
     release-run) play_resumably release-modules release-run ;;

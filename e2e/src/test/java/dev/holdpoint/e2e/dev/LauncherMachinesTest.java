@@ -34,7 +34,7 @@ class LauncherMachinesTest {
     void emptyMachine() throws IOException {
         home = Files.createDirectory(temporary.toRealPath().resolve("my home"));
         path = Files.createDirectory(home.resolve("bin"));
-        for (String tool : List.of("cp", "grep", "mkdir", "mktemp", "readlink", "rm", "touch")) {
+        for (String tool : List.of("cp", "grep", "ln", "mkdir", "mktemp", "readlink", "rm", "touch")) {
             Files.createSymbolicLink(
                     path.resolve(tool),
                     Path.of(Command.of("sh", "-c", "command -v " + tool).run().strip()));
@@ -64,6 +64,7 @@ class LauncherMachinesTest {
                 "PATH=" + path,
                 "HOME=" + home,
                 "OSTYPE=" + system,
+                "HOLDPOINT_MICROMAMBA_URL=file:///nonexistent",
                 System.getProperty("holdpoint.bash", "/bin/bash"),
                 path.resolve("holdpoint").toString()));
         line.addAll(List.of(words.split(" ")));
@@ -84,13 +85,14 @@ class LauncherMachinesTest {
     }
 
     @Test
-    void a_missing_jdk_and_maven_come_from_conda_forge_once() {
+    void a_missing_jdk_and_maven_come_from_conda_forge_once() throws IOException {
         jdk(home.resolve("packages/openjdk=25/lib/jvm"), "25.0.1");
         program(home.resolve("packages/maven=3.9/bin/mvn"), MAVEN);
+        Files.createFile(home.resolve("calls"));
         program(path.resolve("micromamba"), """
                 echo "$*" >>"$HOME/calls"
                 for spec; do :; done
-                mkdir -p "$5" && cp -R "$HOME/packages/$spec/." "$5"
+                mkdir -p "$4" && cp -R "$HOME/packages/$spec/." "$4"
                 """);
 
         String first = run(MAC, "version").output();
@@ -107,7 +109,7 @@ class LauncherMachinesTest {
 
     @Test
     void a_failed_installation_is_tried_again_and_says_what_to_do() {
-        program(path.resolve("conda"), "mkdir -p \"$5\"; exit 1");
+        program(path.resolve("conda"), "mkdir -p \"$4\"; exit 1");
         run(MAC, "version");
 
         Command.Result result = run(MAC, "version");
@@ -151,7 +153,7 @@ class LauncherMachinesTest {
 
         assertThat(run(LINUX, "demo").output())
                 .doesNotContain("cannot run here")
-                .containsPattern("(git|JDK).*install");
+                .contains("micromamba could not be downloaded");
     }
 
     @ParameterizedTest
@@ -163,6 +165,8 @@ class LauncherMachinesTest {
         "dist --image=holdpoint@sha256:1, no JDK"
     })
     void a_mac_builds_no_image(String words, String message) {
+        program(path.resolve("git"), "exit 1");
+
         Command.Result result = run(MAC, words);
 
         assertThat(result.output()).contains(message);

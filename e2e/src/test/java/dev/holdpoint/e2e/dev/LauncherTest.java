@@ -24,11 +24,8 @@ class LauncherTest {
     @ParameterizedTest
     @ValueSource(strings = {"--help", "-h", "--full --help"})
     void test_explains_itself_without_running_a_test(String words) {
-        Command.Result result = Command.of(("bash " + ROOT.resolve("holdpoint") + " test " + words).split(" "))
-                .with("HOLDPOINT_JAVA_HOME", System.getProperty("java.home"))
-                // No tool of this machine but a shell's own: neither Maven nor Go is looked for.
-                .with("PATH", "/usr/bin:/bin")
-                .attempt();
+        Command.Result result = test(words.split(" "));
+
         assertThat(result.output())
                 .contains("Usage: holdpoint test", "--fast", "--full", "--only GLOB", "Exit codes:")
                 .doesNotContain("running tests");
