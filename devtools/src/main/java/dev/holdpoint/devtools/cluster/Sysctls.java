@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Properties;
 
 /** The kernel settings that a kubelet and the bridge plugin write; remembered before, put back after. */
-final class Sysctls {
+public final class Sysctls {
     private static final List<String> WRITTEN = List.of(
             "vm/overcommit_memory",
             "kernel/panic",
@@ -65,9 +65,10 @@ final class Sysctls {
         }
     }
 
-    private static String read(Path setting) {
+    /** The kernel answers only the first read of a number, and {@code Files.readString} starts with a single byte. */
+    public static String read(Path setting) {
         try {
-            return Files.readString(setting).strip();
+            return Files.readAllLines(setting).getFirst();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
