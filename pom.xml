@@ -58,7 +58,6 @@
     <jqwik.version>1.10.1</jqwik.version>
     <commonmark.version>0.24.0</commonmark.version>
     <archunit.version>1.4.2</archunit.version>
-    <testcontainers.version>2.0.5</testcontainers.version>
     <jib.version>0.28.1</jib.version>
     <cel.version>0.15.0</cel.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -572,11 +571,6 @@
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark</artifactId>
         <version>${commonmark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.testcontainers</groupId>
-        <artifactId>testcontainers-k3s</artifactId>
-        <version>${testcontainers.version}</version>
       </dependency>
       <!-- Certificates of the run endpoint and the local cluster; no ASN.1 of our own. -->
       <dependency>

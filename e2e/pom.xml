@@ -139,10 +139,6 @@
           <systemPropertyVariables>
             <e2e.suite>${e2e.suite}</e2e.suite>
           </systemPropertyVariables>
-          <environmentVariables>
-            <!-- A k3s cluster outlives the command that started it; Testcontainers asks for leave. -->
-            <TESTCONTAINERS_REUSE_ENABLE>true</TESTCONTAINERS_REUSE_ENABLE>
-          </environmentVariables>
         </configuration>
         <executions>
           <execution>

@@ -36,9 +36,28 @@ jobs:
           java-version: '25'
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
       - run: ./holdpoint test --only 'ProvidersTest#k3s_*'
-      - run: ./holdpoint demo --estate=example
+      - run: ./holdpoint demo --containers --estate=example
       - run: ./holdpoint dev status --name=demo | grep -F 'k3s cluster'
       - run: ./holdpoint dev down --name=demo
+
+  # Ubuntu's own JDK, which the image cannot use, and a firewall that blocks pods.
+  native:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+      - run: |
+          sudo apt-get update -q
+          sudo apt-get install -y -q openjdk-21-jdk-headless ufw
+          sudo ufw --force enable
+      - run: |
+          holdpoint() { sudo -H env "PATH=$PATH" HOLDPOINT_JAVA_HOME=/usr/lib/jvm/java-21-openjdk-amd64 ./holdpoint "$@"; }
+          holdpoint demo --containers
+          holdpoint dev down --name=demo
+          if sudo iptables -S | grep holdpoint; then exit 1; fi
 
   macos:
     runs-on: macos-15

@@ -94,12 +94,9 @@ jobs:
       - name: Install promtool
         if: matrix.suite == 'tools'
         run: sudo apt-get install -y -q prometheus
-      # With this module, traffic between pods passes the FORWARD chain, whose policy Docker sets to DROP.
       - name: Let kube-router filter bridged traffic
         if: matrix.suite == 'network-policies'
-        run: |
-          sudo modprobe br_netfilter
-          sudo iptables --policy FORWARD ACCEPT
+        run: sudo modprobe br_netfilter
       # Pods need root.
       - if: matrix.suite != 'default'
         env:

@@ -4,43 +4,47 @@ import java.io.UncheckedIOException;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** A container engine of this machine that can run privileged containers, which k3s needs. */
+/** Checks that this machine has a Docker Engine that can run k3s, and whose containers can reach this machine. */
 public final class ContainerEngine {
     /** The first run pulls the image. */
     private static final Duration FIRST_RUN = Duration.ofMinutes(5);
 
+    private static final Pattern GATEWAY = Pattern.compile("\"Gateway\":\"([0-9.]+)\"");
+    private static final Pattern SUBNET = Pattern.compile("\"Subnet\":\"([0-9.]+\\.)([0-9]+)/");
+
     private ContainerEngine() {}
 
-    /**
-     * Why k3s cannot run here; empty when it can. Found out by a real privileged run, since {@code docker info} answers
-     * as well where privileged containers are forbidden.
-     */
+    /** Why k3s cannot run here; empty when it can. */
     public static Optional<String> trouble(String image) {
-        Command.Result client = Command.of("docker", "version", "--format", "{{.Server.Version}}")
+        return trouble("docker", image);
+    }
+
+    /** Ends with a privileged run, because {@code docker info} also answers where privileged containers are forbidden. */
+    public static Optional<String> trouble(String docker, String image) {
+        Command.Result engine = Command.of(docker, "info", "--format", "{{.OperatingSystem}} {{.SecurityOptions}}")
                 .attempt();
-        if (client.exit() == 127) {
+        if (engine.exit() == 127) {
             return Optional.of("there is no `docker` on the PATH");
         }
-        if (!client.ok()) {
-            return Optional.of("no container engine answers: " + lastLine(client.output()));
-        }
-        Command.Result bridge = Command.of(
-                        "docker",
-                        "network",
-                        "inspect",
-                        "--format",
-                        "{{range .IPAM.Config}}{{.Gateway}} {{end}}",
-                        "bridge")
+        Command.Result bridge = Command.of(docker, "network", "inspect", "--format", "{{json .IPAM.Config}}", "bridge")
                 .attempt();
-        if (!bridge.ok() || !hasAddress(bridge.output())) {
-            return Optional.of("pods could not reach the Git server, because the gateway of Docker's network `bridge` ("
-                    + lastLine(bridge.output()).strip()
-                    + ") is no address of this machine, as with Docker Desktop, rootless Docker or a remote engine");
+        if (!bridge.ok()) {
+            return Optional.of("Docker does not answer: " + lastLine(bridge.output()));
         }
-        Command.Result run = Command.of("docker", "run", "--rm", "--privileged", "--entrypoint", "/bin/true", image)
+        // Their bridge can have the same gateway as a Docker Engine that is installed beside them.
+        if (engine.output().contains("Docker Desktop") || engine.output().contains("name=rootless")) {
+            return Optional.of("pods under Docker Desktop or rootless Docker cannot reach the servers on this machine");
+        }
+        Optional<String> gateway = gateway(bridge.output());
+        if (gateway.filter(ContainerEngine::isOfThisMachine).isEmpty()) {
+            return Optional.of("pods could not reach the Git server, because the gateway of Docker's network `bridge` ("
+                    + gateway.orElse("none") + ") is not an address of this machine, as with a remote engine");
+        }
+        Command.Result run = Command.of(docker, "run", "--rm", "--privileged", "--entrypoint", "/bin/true", image)
                 .within(FIRST_RUN)
                 .attempt();
         return run.ok()
@@ -48,21 +52,36 @@ public final class ContainerEngine {
                 : Optional.of("a privileged container of " + image + " does not run: " + lastLine(run.output()));
     }
 
-    /** Whether a network interface of this machine has one of the IPv4 addresses in the text. */
-    public static boolean hasAddress(String text) {
-        List<String> words = List.of(text.strip().split("\\s+"));
+    /**
+     * Until its first restart, Docker names only the subnet, whose first address is then the gateway.
+     *
+     * @see <a href="https://github.com/moby/moby/issues/26799">Missing Gateway field</a>
+     */
+    private static Optional<String> gateway(String json) {
+        Matcher named = GATEWAY.matcher(json);
+        if (named.find()) {
+            return Optional.of(named.group(1));
+        }
+        Matcher subnet = SUBNET.matcher(json);
+        return subnet.find()
+                ? Optional.of(subnet.group(1) + (Integer.parseInt(subnet.group(2)) + 1))
+                : Optional.empty();
+    }
+
+    private static boolean isOfThisMachine(String address) {
         try {
             return NetworkInterface.networkInterfaces()
                     .flatMap(NetworkInterface::inetAddresses)
-                    .anyMatch(address -> words.contains(address.getHostAddress()));
+                    .anyMatch(own -> own.getHostAddress().equals(address));
         } catch (SocketException e) {
             throw new UncheckedIOException("cannot list the addresses of this machine", e);
         }
     }
 
+    /** Docker ends some errors with advice to read its help. */
     private static String lastLine(String output) {
         return output.lines()
-                .filter(line -> !line.isBlank())
+                .filter(line -> !line.isBlank() && !line.contains("--help"))
                 .reduce((a, b) -> b)
                 .orElse("it said nothing");
     }

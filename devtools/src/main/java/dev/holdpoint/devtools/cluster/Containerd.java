@@ -36,6 +36,7 @@ public final class Containerd {
     public void start() {
         if (daemons.alive(NAME).isEmpty()) {
             Path configuration = TextFile.write(root.resolve("config.toml"), configuration());
+            refuseOverlay();
             daemons.start(NAME, List.of("containerd", "--config", configuration.toString()), Map.of());
         }
         Wait.until("containerd answers on " + socket(), Duration.ofSeconds(30), () -> {
@@ -46,6 +47,19 @@ public final class Containerd {
             }
             return ctr("version").attempt().ok();
         });
+    }
+
+    /** The kernel does not stack the overlays of containers on another overlay, such as a container's root. */
+    private void refuseOverlay() {
+        try {
+            if (Files.getFileStore(root).type().equals("overlay")) {
+                throw new ClusterTrouble(
+                        "containerd cannot store images in " + root + ", which is on an overlay file system",
+                        "In a container, mount a volume and name it in HOLDPOINT_CACHE.");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot find the file system of " + root, e);
+        }
     }
 
     /**

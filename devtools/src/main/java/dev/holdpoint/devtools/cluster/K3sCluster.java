@@ -2,20 +2,21 @@ package dev.holdpoint.devtools.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.testcontainers.k3s.K3sContainer;
-import org.testcontainers.utility.DockerImageName;
 
 /**
- * The cluster as one k3s container, started by Testcontainers. It outlives the command that started it as a reusable
- * container ({@code TESTCONTAINERS_REUSE_ENABLE}, which the launcher sets) and is found again by its label.
+ * The cluster as one k3s container. It outlives the command that started it, and is found again by a label that names
+ * its state folder.
+ *
+ * @see <a href="https://docs.k3s.io/advanced#running-k3s-in-docker">Running K3s in Docker</a>
  */
 public final class K3sCluster implements LocalCluster {
     public static final String IMAGE = "rancher/k3s:v1.36.3-k3s1";
@@ -24,6 +25,18 @@ public final class K3sCluster implements LocalCluster {
     private static final String TLS = "/var/lib/rancher/k3s/server/tls/";
     private static final int API = 6443;
     private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** As on the native node. An imported image cannot be pulled again, so none is collected. */
+    private static final List<String> KUBELET_FLAGS = List.of(
+            "eviction-hard=memory.available<%1$s,nodefs.available<%2$s,imagefs.available<%2$s"
+                    .formatted(Kubelet.FREE_MEMORY, Kubelet.FREE_DISK),
+            "eviction-minimum-reclaim=nodefs.available=%1$s,imagefs.available=%1$s".formatted(Kubelet.FREE_DISK),
+            "image-gc-high-threshold=100",
+            "fail-cgroupv1=false");
+
+    /** On an encrypted Btrfs, the kubelet starts only if it finds the file system's device here. */
+    private static final Path DEVICE_MAPPER = Path.of("/dev/mapper");
 
     private final Path state;
     private final String name;
@@ -38,20 +51,6 @@ public final class K3sCluster implements LocalCluster {
         this.progress = progress;
     }
 
-    /** A container with one port of this machine that stays the same over restarts. */
-    private static final class Box extends K3sContainer {
-        private Box(int port) {
-            super(DockerImageName.parse(IMAGE));
-            addFixedExposedPort(port, API);
-            // As on the native cluster, pods reach the Git server on any port. The add-ons would only pull more images.
-            setCommand(Stream.concat(
-                            Stream.of(getCommandParts()),
-                            Stream.of("--disable-network-policy", "--disable=metrics-server,servicelb,local-storage"))
-                    .toArray(String[]::new));
-            withStartupTimeout(LIMIT);
-        }
-    }
-
     @Override
     public String provider() {
         return "k3s";
@@ -59,29 +58,67 @@ public final class K3sCluster implements LocalCluster {
 
     @Override
     public void up(ClusterInstallation installation) {
-        if (status().running()) {
-            installation.surround(this);
-            installation.prepare(this);
-            return;
+        if (!status().running()) {
+            ContainerEngine.trouble(docker, IMAGE).ifPresent(why -> {
+                throw new ClusterTrouble(
+                        "k3s cannot run here: " + why, "Start Docker Engine, or take --cluster=native.");
+            });
+            progress.step("starting k3s", this::start);
         }
-        ContainerEngine.trouble(IMAGE).ifPresent(why -> {
-            throw new ClusterTrouble("k3s cannot run here: " + why, "Start a container engine, or --cluster=native.");
-        });
-        progress.step("starting k3s", this::start);
         installation.surround(this);
         installation.prepare(this);
     }
 
-    @SuppressWarnings("resource") // It outlives this process; down() removes it.
+    /** A container that a reboot has stopped keeps its data, and is started again. */
     private void start() {
-        Box box = new Box(port());
-        box.withLabel(LABEL, name).withReuse(true).start();
-        if (!box.isShouldBeReused() || container().isEmpty()) {
-            throw new ClusterTrouble(
-                    "k3s would end with this command, since Testcontainers may not reuse containers here",
-                    "Set TESTCONTAINERS_REUSE_ENABLE=true, as the launcher does.");
-        }
+        container().ifPresentOrElse(id -> docker("start", id).run(), this::create);
+        awaitNode();
         fetchAuthorities();
+    }
+
+    private void create() {
+        forgetContainer();
+        List<String> words = new ArrayList<>(List.of(
+                "run",
+                "--detach",
+                "--privileged",
+                "--label=" + label(),
+                "--hostname=holdpoint",
+                "--tmpfs=/run",
+                "--tmpfs=/var/run",
+                "--publish=127.0.0.1:" + port() + ":" + API));
+        if (Files.isDirectory(DEVICE_MAPPER)) {
+            words.add("--volume=" + DEVICE_MAPPER + ":" + DEVICE_MAPPER + ":ro");
+        }
+        // As on the native cluster, pods reach the Git server on any port. The add-ons would only pull more images.
+        words.addAll(List.of(
+                IMAGE,
+                "server",
+                "--disable-network-policy",
+                "--disable=traefik,metrics-server,servicelb,local-storage"));
+        KUBELET_FLAGS.forEach(flag -> words.add("--kubelet-arg=" + flag));
+        docker(words.toArray(String[]::new)).run();
+    }
+
+    private void awaitNode() {
+        String id = running();
+        boolean ready = Wait.quietly(LIMIT, POLL, () -> {
+            if (pid(id) == 0) {
+                throw failure("k3s ended", id);
+            }
+            return kubectl("wait", "--for=condition=Ready", "node", "--all", "--timeout=0")
+                    && kubectl("get", "serviceaccount", "default");
+        });
+        if (!ready) {
+            throw failure("the node of k3s is not ready after " + Progress.words(LIMIT), id);
+        }
+    }
+
+    private ClusterTrouble failure(String seen, String id) {
+        return new ClusterTrouble(
+                seen + "; the end of its log:\n"
+                        + docker("logs", "--tail=20", id).attempt().output().stripTrailing(),
+                "See `docker logs " + id + "`. To start anew, run ./holdpoint dev down --name=" + name);
     }
 
     public void fetchAuthorities() {
@@ -96,27 +133,40 @@ public final class K3sCluster implements LocalCluster {
 
     @Override
     public void down() {
-        Daemons guests = new Daemons(state.resolve("guests"));
-        guests.names().forEach(guest -> guests.stop(guest, Duration.ZERO));
         container()
                 .ifPresent(id -> progress.step(
                         "stopping k3s",
                         () -> docker("rm", "--force", "--volumes", id).run()));
+        forgetContainer();
+    }
+
+    /** The servers beside the cluster have certificates of its authority, so they end with it. */
+    private void forgetContainer() {
+        Daemons guests = new Daemons(state.resolve("guests"));
+        guests.names().forEach(guest -> guests.stop(guest, Duration.ZERO));
         List.of("kubeconfigs", "pki", "guests", "port").forEach(part -> FileTree.delete(state.resolve(part)));
     }
 
     @Override
     public ClusterStatus status() {
         Optional<String> id = container();
-        long pid = id.map(found ->
-                        docker("inspect", "--format", "{{.State.Pid}}", found).attempt())
-                .filter(Command.Result::ok)
-                .map(result -> Long.parseLong(result.output().strip()))
-                .orElse(0L);
-        boolean ready = pid != 0
-                && Files.exists(state.resolve("pki/server-ca.crt"))
-                && exec("kubectl", "get", "--raw", "/readyz").attempt().ok();
+        long pid = id.map(this::pid).orElse(0L);
+        boolean ready =
+                pid != 0 && Files.exists(state.resolve("pki/server-ca.crt")) && kubectl("get", "--raw", "/readyz");
         return new ClusterStatus(ready, id.isEmpty() ? List.of() : List.of(new ClusterStatus.Part("k3s", pid)));
+    }
+
+    /** 0 if the container is stopped. */
+    private long pid(String id) {
+        Command.Result result =
+                docker("inspect", "--format", "{{.State.Pid}}", id).attempt();
+        return result.ok() ? Long.parseLong(result.output().strip()) : 0;
+    }
+
+    private boolean kubectl(String... words) {
+        List<String> all = new ArrayList<>(exec("kubectl").words());
+        all.addAll(List.of(words));
+        return Command.of(all).attempt().ok();
     }
 
     @Override
@@ -183,11 +233,15 @@ public final class K3sCluster implements LocalCluster {
     }
 
     private Optional<String> container() {
-        Command.Result found = docker("ps", "--quiet", "--no-trunc", "--all", "--filter", "label=" + LABEL + "=" + name)
+        Command.Result found = docker("ps", "--quiet", "--no-trunc", "--all", "--filter", "label=" + label())
                 .attempt();
         return found.ok()
                 ? found.output().lines().filter(line -> !line.isBlank()).findFirst()
                 : Optional.empty();
+    }
+
+    private String label() {
+        return LABEL + "=" + state;
     }
 
     private String running() {
@@ -215,7 +269,7 @@ public final class K3sCluster implements LocalCluster {
     private int port() {
         Path file = state.resolve("port");
         return Integer.parseInt(TextFile.readIfThere(file).orElseGet(() -> {
-            try (ServerSocket socket = new ServerSocket(0)) {
+            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 String port = Integer.toString(socket.getLocalPort());
                 TextFile.write(file, port);
                 return port;

@@ -14,6 +14,11 @@ import java.util.Map;
 
 /** The node agent, set for a machine that is also somebody's workplace: it reserves, evicts and firewalls nothing. */
 final class Kubelet {
+    /** A workstation's disk is often nearly full, so pods are evicted only from a full one. k3s gets these too. */
+    static final String FREE_DISK = "1%";
+
+    static final String FREE_MEMORY = "50Mi";
+
     private static final String NAME = "kubelet";
     private static final Duration READY_LIMIT = Duration.ofSeconds(90);
 
@@ -123,7 +128,7 @@ final class Kubelet {
                 localStorageCapacityIsolation: false
                 makeIPTablesUtilChains: false
                 imageGCHighThresholdPercent: 100
-                evictionHard: {memory.available: 50Mi, nodefs.available: 1%%, imagefs.available: 1%%}
+                evictionHard: {memory.available: %s, nodefs.available: %s, imagefs.available: %s}
                 podLogsDir: "%s"
                 resolvConf: "%s"
                 serializeImagePulls: false
@@ -135,6 +140,9 @@ final class Kubelet {
                         serving.certificate(),
                         serving.key(),
                         site.cgroup(),
+                        FREE_MEMORY,
+                        FREE_DISK,
+                        FREE_DISK,
                         state.resolve("pod-logs"),
                         TextFile.write(
                                 state.resolve("resolv.conf"),

@@ -155,8 +155,8 @@ public final class NativeCluster implements LocalCluster {
     private void startContainerd() {
         sysctls.remember();
         containerd.makeRunFolder();
-        cgroups.make();
-        network.configurePods();
+        cgroups.make(progress);
+        network.configurePods(progress);
         containerd.start();
         if (!containerd.has(Containerd.PAUSE_IMAGE)) {
             Path pause = new PauseImage(cache).tar();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The control group below which this cluster's pods live: its own, since a kubelet removes the groups of pods that it
  * does not know. Whatever runs in it is ours.
  */
-final class NodeCgroups {
+public final class NodeCgroups {
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
 
     private static final List<String> NEEDED = List.of("cpu", "cpuset", "hugetlb", "memory", "pids");
@@ -32,8 +32,9 @@ final class NodeCgroups {
         this.name = site.cgroup();
     }
 
-    void make() {
+    void make(Progress progress) {
         if (!isVersion1()) {
+            vacate(ROOT, progress);
             handDown();
         }
         for (Path group : groups()) {
@@ -47,6 +48,47 @@ final class NodeCgroups {
                 throw new UncheckedIOException("cannot make the control group " + group, e);
             }
         }
+    }
+
+    /**
+     * In a container, the root of cgroup v2 is an ordinary group, which cannot hand down controllers while it contains
+     * processes. They move into a child, as in k3s and Docker's own image. The machine's real root has no {@code cgroup.type}.
+     */
+    public static void vacate(Path root, Progress progress) {
+        if (!Files.exists(root.resolve("cgroup.type")) || processes(root).isEmpty()) {
+            return;
+        }
+        Path child = root.resolve("init");
+        progress.say("moving this container's processes into the control group " + child + ", where they stay");
+        try {
+            Files.createDirectories(child);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot make the control group " + child, e);
+        }
+        Wait.until("the control group " + root + " has no processes", Duration.ofSeconds(20), () -> {
+            processes(root).forEach(pid -> move(pid, child));
+            return processes(root).isEmpty();
+        });
+    }
+
+    private static void move(long pid, Path group) {
+        try {
+            Files.writeString(group.resolve("cgroup.procs"), Long.toString(pid));
+        } catch (IOException e) {
+            if (ProcFs.startTime(pid).isPresent()) {
+                throw new UncheckedIOException("cannot move the process " + pid + " into " + group, e);
+            }
+        }
+    }
+
+    /** A process of another PID namespace is listed as 0. */
+    private static List<Long> processes(Path group) {
+        return TextFile.readIfThere(group.resolve("cgroup.procs"))
+                .orElse("")
+                .lines()
+                .map(Long::valueOf)
+                .filter(pid -> pid != 0)
+                .toList();
     }
 
     /** In version 2 a group has the controllers that its parent hands down, and a kubelet demands all that it knows. */
@@ -120,10 +162,8 @@ final class NodeCgroups {
 
     private static void killAll(Path group) {
         folders(group).stream()
-                .map(folder ->
-                        TextFile.readIfThere(folder.resolve("cgroup.procs")).orElse(""))
-                .flatMap(String::lines)
-                .forEach(pid -> Command.of("kill", "-KILL", pid).attempt());
+                .flatMap(folder -> processes(folder).stream())
+                .forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
     }
 
     private static void removeFolders(Path group) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.devtools.cluster;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The node's address on the loopback device and the pods' bridge. No masquerading: pods reach this machine and
@@ -34,7 +35,12 @@ public final class NodeNetwork {
         return Command.of("ip", "-o", "addr", "show", "dev", "lo").run().contains(" " + site.nodeAddress() + "/");
     }
 
-    void configurePods() {
+    private NodeFirewall firewall() {
+        return new NodeFirewall(site.bridge(), List.of());
+    }
+
+    void configurePods(Progress progress) {
+        firewall().open(progress);
         TextFile.write(configurationFolder().resolve("10-holdpoint.conflist"), """
                 {"cniVersion": "0.4.0", "name": "%s", "plugins": [
                   {"type": "bridge", "bridge": "%s", "isGateway": true, "isDefaultGateway": true, "ipMasq": false,
@@ -45,6 +51,7 @@ public final class NodeNetwork {
     }
 
     void remove() {
+        firewall().close();
         Command.of("ip", "link", "del", site.bridge()).attempt();
         if (hasAddress()) {
             Command.of("ip", "addr", "del", site.nodeAddress() + "/32", "dev", "lo")

@@ -1,105 +1,118 @@
 package dev.holdpoint.devtools.cluster;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** What a machine must have so that pods run on it, each condition with the sentence that says which one failed. */
+/** The conditions under which a kubelet and containerd run on a machine. */
 public final class NodeRequirements {
-    /** Programs and the Debian packages that bring them. */
-    private static final Map<String, String> PACKAGES = new TreeMap<>(Map.of(
-            "containerd", "containerd",
-            "ctr", "containerd",
-            "runc", "runc",
-            "debootstrap", "debootstrap",
-            "gcc", "gcc",
-            "iptables", "iptables",
-            "ip", "iproute2",
-            // People sign by it. Git only recommends it, and nothing that is only recommended is installed here.
-            "ssh-keygen", "openssh-client"));
+    private static final NodePackages PACKAGES = NodePackages.OF_THIS_MACHINE;
 
-    private static final List<Path> PLUGIN_FOLDERS = List.of(Path.of("/usr/lib/cni"), Path.of("/opt/cni/bin"));
-    private static final List<Path> PROGRAM_FOLDERS = List.of(
-            Path.of("/usr/bin"),
-            Path.of("/usr/sbin"),
-            Path.of("/bin"),
-            Path.of("/sbin"),
-            Path.of("/usr/local/bin"),
-            Path.of("/usr/local/sbin"));
+    /** The bits are those of capabilities(7). */
+    private enum Capability {
+        CAP_NET_ADMIN(12),
+        CAP_SYS_ADMIN(21);
+
+        private final int bit;
+
+        Capability(int bit) {
+            this.bit = bit;
+        }
+    }
 
     private NodeRequirements() {}
 
-    /** Changes nothing. */
+    /** Names the first condition that fails. Installs and changes nothing. */
     public static Pods probe() {
         if (!System.getProperty("os.name").equals("Linux")) {
             return new Pods.DoNotRun("a kubelet needs Linux, this is " + System.getProperty("os.name"));
         }
-        if (!isRoot()) {
+        return probe(PACKAGES);
+    }
+
+    /** The same for the Linux machine of these packages. */
+    public static Pods probe(NodePackages packages) {
+        Host host = packages.host();
+        if (!isRoot(host)) {
             return new Pods.DoNotRun(
                     "kubelet and containerd need root, this is the user " + System.getProperty("user.name"));
         }
-        if (!read(Path.of("/proc/filesystems")).contains("overlay")) {
-            return new Pods.DoNotRun("containerd needs the overlay file system, /proc/filesystems does not list it");
+        List<String> lacking = lackingCapabilities(host);
+        if (!lacking.isEmpty()) {
+            return new Pods.DoNotRun("kubelet and containerd set up networks and mounts, and this root lacks "
+                    + String.join(" and ", lacking) + ", as in an unprivileged container");
         }
-        if (!Files.isWritable(Path.of("/sys/fs/cgroup"))) {
+        if (!hasOverlay(host)) {
+            return new Pods.DoNotRun("containerd needs the overlay file system, and this kernel does not have it");
+        }
+        if (!Files.isWritable(host.root().resolve("sys/fs/cgroup"))) {
             return new Pods.DoNotRun("the kubelet needs to make control groups, /sys/fs/cgroup is not writable");
         }
-        List<String> missing = missingPackages();
-        if (!missing.isEmpty() && !DebianPackages.canInstall()) {
-            return new Pods.DoNotRun("these programs' packages are missing and there is no apt-get: " + missing);
+        List<String> missing = packages.missing();
+        if (!missing.isEmpty() && packages.manager().isEmpty()) {
+            return new Pods.DoNotRun(
+                    "these packages are missing, and there is neither apt-get nor dnf to install them: "
+                            + String.join(", ", missing));
         }
         return new Pods.Run();
     }
 
     static boolean isRoot() {
-        return Command.of("id", "-u").attempt().output().strip().equals("0");
+        return isRoot(Host.THIS);
     }
 
-    /** Installs what is missing, aloud. */
+    /** The line has the real, the effective and two more user IDs. */
+    private static boolean isRoot(Host host) {
+        return status(host, "Uid:").filter(ids -> ids[2].equals("0")).isPresent();
+    }
+
+    private static List<String> lackingCapabilities(Host host) {
+        long effective = status(host, "CapEff:")
+                .map(mask -> Long.parseUnsignedLong(mask[1], 16))
+                .orElse(0L);
+        return Stream.of(Capability.values())
+                .filter(capability -> (effective & (1L << capability.bit)) == 0)
+                .map(Capability::name)
+                .toList();
+    }
+
+    private static Optional<String[]> status(Host host, String field) {
+        return TextFile.readIfThere(host.root().resolve("proc/self/status"))
+                .orElse("")
+                .lines()
+                .filter(line -> line.startsWith(field))
+                .map(line -> line.split("\\s+"))
+                .findFirst();
+    }
+
+    /** Distributions build it as a module, which the kernel lists only after the first mount has loaded it. */
+    private static boolean hasOverlay(Host host) {
+        String release = Sysctls.read(host.root().resolve("proc/sys/kernel/osrelease"));
+        return contains(host.root().resolve("proc/filesystems"), "overlay")
+                || contains(host.root().resolve("lib/modules").resolve(release).resolve("modules.dep"), "/overlay.ko");
+    }
+
+    private static boolean contains(Path file, String text) {
+        return TextFile.readIfThere(file).orElse("").contains(text);
+    }
+
+    /** Installs the missing packages, and says so. */
     public static void install(Progress progress) {
-        DebianPackages.install(missingPackages(), "a node", progress);
+        PACKAGES.install(PACKAGES.missing(), progress);
     }
 
     /** Installs the one further program that kube-router needs. */
     static void installIpset(Progress progress) {
-        DebianPackages.install(isInstalled("ipset") ? List.of() : List.of("ipset"), "a node", progress);
-    }
-
-    private static boolean isInstalled(String program) {
-        return PROGRAM_FOLDERS.stream().anyMatch(folder -> Files.isExecutable(folder.resolve(program)));
+        PACKAGES.install(PACKAGES.has("ipset") ? List.of() : List.of("ipset"), progress);
     }
 
     static Path pluginFolder() {
-        return PLUGIN_FOLDERS.stream()
-                .filter(folder -> Files.isExecutable(folder.resolve("bridge")))
-                .findFirst()
-                .orElseThrow(() -> new ClusterTrouble(
-                        "no CNI plugin `bridge` in " + PLUGIN_FOLDERS,
-                        "Install containernetworking-plugins (Debian) or the CNI plugins' release."));
-    }
-
-    private static List<String> missingPackages() {
-        List<String> missing = new ArrayList<>(PACKAGES.entrySet().stream()
-                .filter(entry -> !isInstalled(entry.getKey()))
-                .map(Map.Entry::getValue)
-                .distinct()
-                .toList());
-        if (PLUGIN_FOLDERS.stream().noneMatch(folder -> Files.isExecutable(folder.resolve("bridge")))) {
-            missing.add("containernetworking-plugins");
-        }
-        return missing;
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return PACKAGES.pluginFolder()
+                .orElseThrow(
+                        () -> new ClusterTrouble(
+                                "this machine lacks the CNI plugin `bridge`",
+                                "Install the package containernetworking-plugins, or unpack the CNI plugins' release into /opt/cni/bin."));
     }
 }

@@ -8,6 +8,7 @@ import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.devtools.image.Architecture;
 import dev.holdpoint.devtools.image.Images;
+import dev.holdpoint.devtools.image.JavaRuntime;
 import dev.holdpoint.devtools.image.OperatingSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +54,7 @@ public final class CliArchive {
         FileCopies.copy(helm, home.resolve("libexec/helm"));
 
         Images.Jvm jvm = new Images(root, cache, progress).jvm();
-        Licenses.copyOfRuntime(jvm.runtime(), home.resolve("licenses/java"));
+        Licenses.copyOfRuntime(new JavaRuntime(cache, progress), home.resolve("licenses/java"));
         FileCopies.copy(jvm.runtime(), home.resolve("runtime"));
         FileCopies.copy(jvm.classes(), home.resolve("lib/holdpoint.jsa"));
         Launchers.withRuntime(home.resolve("bin"), jvm.flags());

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.devtools.cluster.ClusterTrouble;
 import dev.holdpoint.devtools.cluster.Conda;
-import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.image.JavaRuntime;
+import dev.holdpoint.devtools.image.Jdk;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,9 +26,9 @@ final class Licenses {
     private Licenses() {}
 
     /** The JDK's notices for the modules that the linked runtime contains. */
-    static void copyOfRuntime(Path runtime, Path target) {
-        Path legal = Path.of(System.getProperty("java.home"), "legal");
-        for (String module : modules(runtime)) {
+    static void copyOfRuntime(JavaRuntime runtime, Path target) {
+        Path legal = runtime.jdk().home().resolve("legal");
+        for (String module : new Jdk(runtime.folder()).release("MODULES").split(" ", -1)) {
             if (Files.isDirectory(legal.resolve(module))) {
                 FileCopies.copy(legal.resolve(module), target.resolve(module));
             }
@@ -37,15 +38,6 @@ final class Licenses {
                     "the JDK has no licence text in " + legal + ", so its runtime cannot be redistributed",
                     "Name a Temurin JDK in HOLDPOINT_JAVA_HOME.");
         }
-    }
-
-    private static List<String> modules(Path runtime) {
-        return TextFile.readIfThere(runtime.resolve("release"))
-                .orElseThrow()
-                .lines()
-                .filter(line -> line.startsWith("MODULES="))
-                .flatMap(line -> Stream.of(line.split("\"")[1].split(" ")))
-                .toList();
     }
 
     /** The licences of a program from conda-forge, and of the Go modules in it. */

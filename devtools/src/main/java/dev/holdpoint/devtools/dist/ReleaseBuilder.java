@@ -10,6 +10,7 @@ import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.devtools.image.Architecture;
 import dev.holdpoint.devtools.image.Images;
+import dev.holdpoint.devtools.image.JavaRuntime;
 import dev.holdpoint.devtools.image.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +92,8 @@ public final class ReleaseBuilder {
         ReleaseInfo unnamed = ReleaseInfo.of(root, Optional.empty());
 
         Sbom sbom = sbom(staging);
-        sbom.addRuntime();
+        JavaRuntime runtime = new JavaRuntime(cache, progress);
+        sbom.addRuntime(runtime.jdk());
         sbom.addProgram(helm);
         sbom.addProgram(tofu);
         List<Path> files = new ArrayList<>(List.of(sbom.write(staging.resolve(unnamed.name() + ".cdx.json"))));
@@ -99,7 +101,7 @@ public final class ReleaseBuilder {
         Images images = new Images(root, cache, progress);
         Path licenses = staging.resolve("licenses");
         FileCopies.copy(root.resolve("LICENSE"), licenses.resolve("LICENSE"));
-        Licenses.copyOfRuntime(images.jvm().runtime(), licenses.resolve("java"));
+        Licenses.copyOfRuntime(runtime, licenses.resolve("java"));
         Licenses.copyOfProgram(tofu, licenses.resolve("opentofu"));
         Licenses.copyOfLibraries(sbom.libraries(), licenses.resolve("libraries"));
         Optional<String> image = switch (target) {

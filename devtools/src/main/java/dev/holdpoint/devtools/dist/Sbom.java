@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.Digest;
 import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.image.Jdk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -63,10 +64,10 @@ final class Sbom {
     }
 
     /** The runtime is linked from the JDK that runs this build. */
-    void addRuntime() {
-        String version = System.getProperty("java.version");
+    void addRuntime(Jdk jdk) {
+        String version = jdk.release("JAVA_VERSION");
         ObjectNode runtime = add("platform", "openjdk", version, "pkg:generic/openjdk@" + version);
-        runtime.put("publisher", System.getProperty("java.vendor"));
+        runtime.put("publisher", jdk.release("IMPLEMENTOR"));
         runtime.putArray("licenses").addObject().put("expression", "GPL-2.0-only WITH Classpath-exception-2.0");
     }
 

@@ -76,7 +76,14 @@ public final class DebianBase {
                     "Install debootstrap and run the command as root, or name a base image with --base.");
         }
         FileTree.delete(rootfs);
-        Command.of("debootstrap", "--variant=minbase", "--include=ca-certificates", SUITE, rootfs.toString())
+        // Without dpkg, as on Fedora, debootstrap may not know the architecture.
+        Command.of(
+                        "debootstrap",
+                        "--arch=" + Architecture.ofThisMachine(),
+                        "--variant=minbase",
+                        "--include=ca-certificates",
+                        SUITE,
+                        rootfs.toString())
                 .within(Duration.ofMinutes(20))
                 .run();
         NOT_NEEDED.forEach(name -> FileTree.delete(rootfs.resolve(name)));

@@ -16,16 +16,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
-/** Where images go to: tar files or a registry. Unchanged layers come from the cache. */
-public final class ImageOutput {
+/** Writes compressed images with Jib, to tar files or a registry. Unchanged layers come from the cache. */
+final class ImageOutput {
     private final Cache cache;
 
-    public ImageOutput(Cache cache) {
+    ImageOutput(Cache cache) {
         this.cache = cache;
-    }
-
-    public Path write(JibContainerBuilder image, String name, Path tar) {
-        return write(image, name, tar, Optional.empty());
     }
 
     /** @param base the image's base, if it must be pulled from a registry */

@@ -60,9 +60,8 @@ public final class Images {
     /** Builds an image that has this folder as {@code /tools}, and returns its name by digest in the cluster. */
     public String importTools(LocalCluster cluster, Path tools, Path tar) {
         String name = "localhost/tools";
-        JibContainerBuilder image = Jib.from(TarImage.at(RegistryBase.forLocalCluster(cache, progress)))
-                .addFileEntriesLayer(Layers.tree("tools", tools, RunPaths.TOOLS));
-        new ImageOutput(cache).write(image, name, tar);
+        JibContainerBuilder image = Jib.fromScratch().addFileEntriesLayer(Layers.tree("tools", tools, RunPaths.TOOLS));
+        LocalImage.write(Optional.of(RegistryBase.forLocalCluster(cache, progress)), image, name, tar);
         return cluster.importImage(tar, name);
     }
 
@@ -76,8 +75,10 @@ public final class Images {
                 base.toString(),
                 entrypoint().toString());
         if (!Files.exists(tar)) {
-            JibContainerBuilder image = holdpoint(Jib.from(TarImage.at(base)));
-            progress.step("building the image " + HOLDPOINT, () -> new ImageOutput(cache).write(image, HOLDPOINT, tar));
+            JibContainerBuilder image = holdpoint(Jib.fromScratch());
+            progress.step(
+                    "building the image " + HOLDPOINT,
+                    () -> LocalImage.write(Optional.of(base), image, HOLDPOINT, tar));
         }
         return tar;
     }
@@ -175,7 +176,7 @@ public final class Images {
         if (!Files.exists(tar)) {
             progress.step(
                     "building the image " + name,
-                    () -> new ImageOutput(cache).write(engine(Jib.from(TarImage.at(base)), engine), name, tar));
+                    () -> LocalImage.write(Optional.of(base), engine(Jib.fromScratch(), engine), name, tar));
         }
         return tar;
     }

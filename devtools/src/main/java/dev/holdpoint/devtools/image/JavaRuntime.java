@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The part of this machine's JDK that the jar needs, cut out by jlink. Its files have the time that an image layer gives
+ * The part of a JDK that the jar needs, cut out by jlink. Its files have the time that an image layer gives
  * them, because the JVM maps an archive of classes only beside files of the very time that it was made beside.
  */
 public final class JavaRuntime {
@@ -39,25 +39,41 @@ public final class JavaRuntime {
     /** Sources, the compiler's data, fonts, and class archives, of which the image has its own. */
     private static final Pattern NOT_NEEDED = Pattern.compile("src\\.zip|ct\\.sym|.*\\.(ttf|jsa)");
 
+    private final Jdk host;
     private final Cache cache;
     private final Progress progress;
 
     public JavaRuntime(Cache cache, Progress progress) {
+        this(Jdk.running(), cache, progress);
+    }
+
+    /** @param host it is replaced if its runtime would not start in the image */
+    public JavaRuntime(Jdk host, Cache cache, Progress progress) {
+        this.host = host;
         this.cache = cache;
         this.progress = progress;
     }
 
+    /** The JDK that the runtime is made from. */
+    public Jdk jdk() {
+        return host.orPortable(cache, progress);
+    }
+
     /** Folder with {@code bin/java}. */
     public Path folder() {
-        Path folder = cache.folder("images").resolve("java-" + Runtime.version() + "-2");
+        Jdk jdk = jdk();
+        Path folder = cache.folder("images").resolve("java-" + jdk.release("JAVA_RUNTIME_VERSION") + "-2");
         if (!Files.isDirectory(folder)) {
-            progress.step("cutting the Java runtime with jlink", () -> link(folder));
+            if (!jdk.equals(host)) {
+                progress.say("the JDK in " + host.home()
+                        + " depends on this Linux distribution, so the image gets conda-forge's runtime");
+            }
+            progress.step("cutting the Java runtime with jlink", () -> link(jdk.home(), folder));
         }
         return folder;
     }
 
-    private void link(Path folder) {
-        Path jdk = Path.of(System.getProperty("java.home"));
+    private void link(Path jdk, Path folder) {
         Path unfinished = folder.resolveSibling(folder.getFileName() + ".unfinished");
         FileTree.delete(unfinished);
         Command jlink = Command.of(

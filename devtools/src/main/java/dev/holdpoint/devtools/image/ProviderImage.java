@@ -1,7 +1,6 @@
 package dev.holdpoint.devtools.image;
 
 import com.google.cloud.tools.jib.api.Jib;
-import com.google.cloud.tools.jib.api.TarImage;
 import dev.holdpoint.devtools.aws.ProviderPackage;
 import dev.holdpoint.devtools.cluster.Cache;
 import dev.holdpoint.devtools.cluster.Digest;
@@ -9,6 +8,7 @@ import dev.holdpoint.devtools.cluster.LocalCluster;
 import dev.holdpoint.devtools.cluster.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * An image with one provider, as a stack's settings name it: the unpacked package below {@code /providers}, and the
@@ -43,14 +43,14 @@ public final class ProviderImage {
             String inImage = "/providers/" + provider.mirror().relativize(provider.folder());
             progress.step(
                     "building the image " + NAME,
-                    () -> new ImageOutput(cache)
-                            .write(
-                                    Jib.from(TarImage.at(base))
-                                            .addFileEntriesLayer(Layers.tree("provider", provider.folder(), inImage))
-                                            .setUser(USER)
-                                            .setEntrypoint("/bin/true"),
-                                    NAME,
-                                    tar));
+                    () -> LocalImage.write(
+                            Optional.of(base),
+                            Jib.fromScratch()
+                                    .addFileEntriesLayer(Layers.tree("provider", provider.folder(), inImage))
+                                    .setUser(USER)
+                                    .setEntrypoint("/bin/true"),
+                            NAME,
+                            tar));
         }
         return tar;
     }

@@ -23,7 +23,7 @@ import dev.holdpoint.devtools.cluster.NodeRequirements;
 import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.devtools.cluster.Site;
 import dev.holdpoint.devtools.cluster.TextFile;
-import dev.holdpoint.devtools.image.ImageOutput;
+import dev.holdpoint.devtools.image.LocalImage;
 import dev.holdpoint.devtools.install.Kubectl;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,11 +158,10 @@ class K3sRouteTest {
     }
 
     private Path image(String name, String content) throws IOException {
-        return new ImageOutput(cache)
-                .write(
-                        Jib.fromScratch()
-                                .addLayer(List.of(TextFile.write(folder.resolve("file-" + content), content)), "/"),
-                        name,
-                        folder.resolve("image.tar"));
+        return LocalImage.write(
+                Optional.empty(),
+                Jib.fromScratch().addLayer(List.of(TextFile.write(folder.resolve("file-" + content), content)), "/"),
+                name,
+                folder.resolve("image.tar"));
     }
 }

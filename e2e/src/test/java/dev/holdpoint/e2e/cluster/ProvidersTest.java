@@ -7,15 +7,18 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.holdpoint.devtools.cluster.Cache;
 import dev.holdpoint.devtools.cluster.ClientIdentity;
 import dev.holdpoint.devtools.cluster.ClusterTrouble;
-import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.ContainerEngine;
 import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.GoTool;
+import dev.holdpoint.devtools.cluster.GoTools;
 import dev.holdpoint.devtools.cluster.K3sCluster;
 import dev.holdpoint.devtools.cluster.LocalCluster;
 import dev.holdpoint.devtools.cluster.NodeRequirements;
 import dev.holdpoint.devtools.cluster.Pods;
 import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.devtools.cluster.Providers;
+import dev.holdpoint.devtools.image.PauseImage;
+import dev.holdpoint.devtools.install.Kubectl;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -80,13 +83,6 @@ class ProvidersTest {
     }
 
     @Test
-    void dockers_gateway_must_be_an_address_of_this_machine() {
-        assertThat(ContainerEngine.hasAddress("fd00::1 127.0.0.1 \n")).isTrue();
-        assertThat(ContainerEngine.hasAddress("192.0.2.1 \n")).isFalse();
-        assertThat(ContainerEngine.hasAddress("\n")).isFalse();
-    }
-
-    @Test
     void a_person_types_native_or_k3s() {
         var line = new CommandLine(new Words());
         line.parseArgs("--cluster=native");
@@ -102,16 +98,22 @@ class ProvidersTest {
 
     /** Skipped, with the condition that failed, wherever there is no privileged container engine. */
     @Test
-    void k3s_serves_a_client_certificate_that_its_own_authority_signed() {
+    void k3s_accepts_a_client_certificate_and_runs_an_imported_image() {
         trouble().ifPresent(why -> assumeTrue(false, why));
         LocalCluster cluster =
                 providers().cluster("k3s-test-" + ProcessHandle.current().pid(), Providers.Choice.K3S);
         try {
             cluster.up();
-            assertThat(Command.of("docker", "version").attempt().ok()).isTrue();
-            assertThat(cluster.status().running()).isTrue();
-            assertThat(cluster.kubeconfig(ClientIdentity.of("ada", "system:masters")))
-                    .isRegularFile();
+            Cache cache = Cache.ofThisMachine();
+            Kubectl ada = new Kubectl(
+                    new GoTools(ClusterExtension.ROOT, cache, new Progress(System.err, cache)).binary(GoTool.KUBECTL),
+                    cluster.kubeconfig(ClientIdentity.of("ada", "system:masters")));
+            String image = cluster.importImage(new PauseImage(cache).tar(), PauseImage.NAME);
+
+            assertThat(ada.run("auth", "whoami")).contains("ada", "system:masters");
+            ada.run("run", "one", "--image=" + image, "--image-pull-policy=Never");
+            assertThat(ada.run("wait", "--for=condition=Ready", "pod/one", "--timeout=110s"))
+                    .contains("condition met");
         } finally {
             cluster.down();
         }

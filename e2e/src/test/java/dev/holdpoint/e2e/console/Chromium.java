@@ -3,7 +3,7 @@ package dev.holdpoint.e2e.console;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdpoint.devtools.cluster.Cache;
-import dev.holdpoint.devtools.cluster.DebianPackages;
+import dev.holdpoint.devtools.cluster.PackageManager;
 import dev.holdpoint.devtools.cluster.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +29,8 @@ final class Chromium {
      */
     static ChromeDriver start(Map<String, Integer> hosts) {
         if (!Files.exists(BROWSER) || !Files.exists(DRIVER)) {
-            assumeTrue(DebianPackages.canInstall(), "install the packages chromium and chromium-driver");
-            DebianPackages.install(
+            assumeTrue(PackageManager.APT.canInstall(), "install the packages chromium and chromium-driver");
+            PackageManager.APT.install(
                     List.of("chromium", "chromium-driver"),
                     "a browser test",
                     new Progress(System.err, Cache.ofThisMachine()));

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.cloud.tools.jib.api.Jib;
-import com.google.cloud.tools.jib.api.TarImage;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -15,7 +14,7 @@ import dev.holdpoint.devtools.cluster.Digest;
 import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.devtools.image.Architecture;
-import dev.holdpoint.devtools.image.ImageOutput;
+import dev.holdpoint.devtools.image.LocalImage;
 import dev.holdpoint.devtools.image.RegistryBase;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,6 +24,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,8 +80,8 @@ class RegistryBaseTest {
             registry.stop(0);
         }
 
-        Path built = new ImageOutput(cache)
-                .write(Jib.from(TarImage.at(base.tar())), "localhost/built", folder.resolve("built.tar"));
+        Path built = LocalImage.write(
+                Optional.of(base.tar()), Jib.fromScratch(), "localhost/built", folder.resolve("built.tar"));
 
         Path files = Files.createDirectory(folder.resolve("files"));
         Command.of(

@@ -3,15 +3,15 @@ package dev.holdpoint.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.cloud.tools.jib.api.Jib;
-import com.google.cloud.tools.jib.api.TarImage;
 import dev.holdpoint.devtools.cluster.Cache;
 import dev.holdpoint.devtools.cluster.Progress;
-import dev.holdpoint.devtools.image.ImageOutput;
 import dev.holdpoint.devtools.image.Images;
+import dev.holdpoint.devtools.image.LocalImage;
 import dev.holdpoint.e2e.docs.DocPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,11 +98,11 @@ class ArgoCdJourneyTest extends OnSoloInstallation {
     private String nextImage(Path tar) {
         Cache cache = Cache.ofThisMachine();
         Path present = new Images(ROOT, cache, new Progress(System.err, cache)).holdpoint();
-        new ImageOutput(cache)
-                .write(
-                        Jib.from(TarImage.at(present)).addLabel("org.opencontainers.image.version", "next"),
-                        "localhost/next",
-                        tar);
+        LocalImage.write(
+                Optional.of(present),
+                Jib.fromScratch().addLabel("org.opencontainers.image.version", "next"),
+                "localhost/next",
+                tar);
         return site.cluster().importImage(tar, "localhost/next");
     }
 
