@@ -1,5 +1,6 @@
 package dev.holdpoint.e2e.cluster;
 
+import dev.holdpoint.devtools.install.Kubectl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,23 @@ public final class PodProcesses {
     public static List<ProcessHandle> of(String podUid) {
         return ProcessHandle.allProcesses()
                 .filter(process -> belongs(process, podUid))
+                .toList();
+    }
+
+    /** The processes of the running pods with this label. */
+    public static List<ProcessHandle> running(Kubectl admin, String namespace, String label) {
+        return admin.run(
+                        "get",
+                        "pod",
+                        "-n",
+                        namespace,
+                        "-l",
+                        label,
+                        "-o",
+                        "jsonpath={range .items[?(@.status.phase=='Running')]}{.metadata.uid}{'\\n'}{end}")
+                .lines()
+                .filter(uid -> !uid.isBlank())
+                .flatMap(uid -> of(uid).stream())
                 .toList();
     }
 

@@ -20,6 +20,7 @@ class AgentDraftTest extends OnSharedInstallation {
         String draft = ada.type(AS_AGENT);
         String pull = pullRequest(draft);
         assertThat(draft).contains("terraform_data.api", "\"v2\"");
+        expectFailure(pull);
         awaitComment(pull, "Planned as a draft");
         assertThat(reviewRequests(pull)).isEmpty();
 

@@ -14,32 +14,21 @@ import org.junit.jupiter.api.Test;
 /** What a person on call does on pods and Gitea: stop an apply, pause applies, and recover from a lost apply pod or role. */
 class OnCallTest extends OnSharedInstallation {
 
-    private static final String SLOW = "resource \"time_sleep\" \"fourth\" {\n  create_duration = \"25s\"\n}\n";
-    private static final String THREE = """
-
-            resource "terraform_data" "first" {}
-
-            resource "time_sleep" "second" {
-              depends_on      = [terraform_data.first]
-              create_duration = "45s"
-            }
-
-            resource "terraform_data" "third" {
-              depends_on = [time_sleep.second]
-            }
-            """;
+    private static final String SLOW = HeldApply.resource("fourth", HeldApply.UNTIL_RELEASED);
 
     @Test
     void only_a_person_stops_an_apply() throws IOException {
         takeStacks("stop");
-        anAgentCannotStopItsApplyAndAPersonCan();
+        anAgentCannotStopItsApplyAndAPersonCan(applyThreeSteps(HeldApply.UNTIL_STOPPED));
         verifyLedger();
     }
 
     @Test
     void an_apply_is_stopped_and_finished_after_a_pause() throws IOException {
         takeStacks("stop");
-        String pull = anAgentCannotStopItsApplyAndAPersonCan();
+        String pull = applyThreeSteps(HeldApply.UNTIL_RELEASED);
+        HeldApply.await(admin).sleepUntilStopped();
+        anAgentCannotStopItsApplyAndAPersonCan(pull);
         theRestWaitsForTheEndOfAPause(pull);
 
         verifyLedger();
@@ -73,11 +62,10 @@ class OnCallTest extends OnSharedInstallation {
     @Test
     void a_killed_container_frees_the_lock_and_names_what_the_state_lacks() throws IOException {
         takeStacks("kill");
-        String pull = propose("Three steps", THREE);
-        review(pull, "4 to add");
+        String pull = applyThreeSteps(HeldApply.UNTIL_STOPPED);
         awaitComment(pull, "**Applying**", "In progress", "time_sleep.second");
 
-        ProcessHandle wrapper = applyPod().stream()
+        ProcessHandle wrapper = HeldApply.pod(admin).stream()
                 .filter(it -> PodProcesses.commandLine(it).contains("--as wrapper"))
                 .findFirst()
                 .orElseThrow();
@@ -103,9 +91,11 @@ class OnCallTest extends OnSharedInstallation {
         takeStacks("kill");
         String pull = propose("A slow step", SLOW);
         review(pull, "2 to add");
-        awaitComment(pull, "**Applying**", "In progress", "time_sleep.fourth");
+        awaitComment(pull, "**Applying**", "time_sleep.fourth", "/holdpoint stop");
+        HeldApply held = HeldApply.await(admin);
 
-        processes("holdpoint-system", "app.kubernetes.io/name=" + role).forEach(ProcessHandle::destroyForcibly);
+        kill(PodProcesses.running(admin, "holdpoint-system", "app.kubernetes.io/name=" + role));
+        held.release();
 
         awaitMerge(pull);
         awaitComment(pull, "**Applied**");
@@ -116,9 +106,7 @@ class OnCallTest extends OnSharedInstallation {
         admin.run("rollout", "status", "deployment/" + role, "-n", "holdpoint-system");
     }
 
-    private String anAgentCannotStopItsApplyAndAPersonCan() throws IOException {
-        String pull = propose("Three steps", THREE);
-        review(pull, "4 to add");
+    private void anAgentCannotStopItsApplyAndAPersonCan(String pull) {
         awaitComment(pull, "**Applying**", "In progress", "time_sleep.second", "/holdpoint stop");
         assertThat(admin.attempt("delete", "pod", "--all", "-n", "holdpoint-runs-apply", "--wait=false")
                         .output())
@@ -147,7 +135,6 @@ class OnCallTest extends OnSharedInstallation {
         assertThat(ada.type("holdpoint state show " + stack))
                 .contains("terraform_data.first")
                 .doesNotContain("terraform_data.third");
-        return pull;
     }
 
     private void theRestWaitsForTheEndOfAPause(String pull) {
@@ -157,21 +144,17 @@ class OnCallTest extends OnSharedInstallation {
         review(pull, "2 to add");
         awaitComment(pull, "applies are paused", "Looking into it");
         ada.type(resume);
+        HeldApply.await(admin).release();
         awaitMerge(pull);
     }
 
     private String aHungEngineIsKilled() throws IOException {
         String pull = propose("One more step", SLOW);
         review(pull, "1 to add");
+        HeldApply held = HeldApply.await(admin);
+        held.sleepUntilStopped();
         awaitComment(pull, "**Applying**", "In progress", "time_sleep.fourth");
-        ProcessHandle engine = applyPod().stream()
-                .filter(it -> it.info()
-                        .commandLine()
-                        .filter(line -> line.contains(" apply ") && !line.contains("java"))
-                        .isPresent())
-                .findFirst()
-                .orElseThrow();
-        Command.of("sh", "-c", "kill -STOP " + engine.pid()).run();
+        Command.of("sh", "-c", "kill -STOP " + held.engine().pid()).run();
 
         String kill = found(
                 "To kill the engine, run: (.*)",
@@ -185,8 +168,9 @@ class OnCallTest extends OnSharedInstallation {
     private void aLostPodIsShownAndItsCommandsLeadToTheNextApply(String pull) {
         comment("ben", pull, "/holdpoint plan");
         review(pull, "1 to add");
+        HeldApply.await(admin).sleepUntilStopped();
         awaitComment(pull, "**Applying**", "In progress", "time_sleep.fourth");
-        applyPod().forEach(ProcessHandle::destroyForcibly);
+        kill(HeldApply.pod(admin));
 
         String unlock = found(
                 "(holdpoint state unlock " + stack + " --fence \\d+)",
@@ -198,30 +182,28 @@ class OnCallTest extends OnSharedInstallation {
         awaitComment(pull, "**Failed**", "/holdpoint plan");
         comment("ben", pull, "/holdpoint plan");
         review(pull, "1 to add");
+        HeldApply.await(admin).release();
         awaitMerge(pull);
     }
 
-    private List<ProcessHandle> applyPod() {
-        return processes("holdpoint-runs-apply", "job-name");
+    private static void kill(List<ProcessHandle> processes) {
+        assertThat(processes).as("processes to kill").isNotEmpty();
+        processes.forEach(ProcessHandle::destroyForcibly);
     }
 
-    private List<ProcessHandle> processes(String namespace, String label) {
-        String uids = admin.run(
-                        "get",
-                        "pod",
-                        "-n",
-                        namespace,
-                        "-l",
-                        label,
-                        "-o",
-                        "jsonpath={.items[?(@.status.phase=='Running')].metadata.uid}")
-                .strip();
-        assertThat(uids).as("running pods in " + namespace).isNotEmpty();
-        List<ProcessHandle> found = Stream.of(uids.split(" "))
-                .flatMap(uid -> PodProcesses.of(uid).stream())
-                .toList();
-        assertThat(found).isNotEmpty();
-        return found;
+    /** Proposes and approves three resources, of which the second sleeps this long. Returns the number of the pull request. */
+    private String applyThreeSteps(String duration) {
+        String pull =
+                propose("Three steps", """
+                resource "terraform_data" "first" {}
+
+                %s
+                resource "terraform_data" "third" {
+                  depends_on = [time_sleep.second]
+                }
+                """.formatted(HeldApply.resource("second", duration, "terraform_data.first")));
+        review(pull, "4 to add");
+        return pull;
     }
 
     private String propose(String title, String resources) {

@@ -64,6 +64,7 @@ class PartlyAppliedTest extends OnSharedInstallation {
         write(failing, FAILING);
         pull = open("Deploy to both");
         awaitPlan(pull, "One approval covers all plans");
+        expectFailure(pull);
         clickApprove(pull, "ben");
 
         extra = pullRequest(awaitComment(pull, "Applied 1 of 2 stacks", "Applied, not merged", "/pulls/"));

@@ -11,12 +11,15 @@ class TakenBackTest extends OnSharedInstallation {
     void the_comments_commands_lead_to_the_removal() throws IOException {
         takeStacks("undo");
         String removed = folder + "/dev/extra.tf";
-        write(folder + "/dev/slow.tf", "resource \"time_sleep\" \"slow\" {\n  create_duration = \"15s\"\n}\n");
+        write(folder + "/dev/slow.tf", HeldApply.resource("slow", HeldApply.UNTIL_RELEASED));
         write(removed, resource("extra", "v1"));
         String pull = open("Add two resources");
         approve(pull, "3 to add");
         awaitComment(pull, "**Applying**");
         ada.type("git pull -q --ff-only && git rm -q " + removed + " && git commit -qm 'Drop one' && git push -q");
+        String pushed = ada.type("git rev-parse HEAD").strip();
+        await("the pull request has the removal", () -> head(pull).equals(pushed));
+        HeldApply.await(admin).release();
 
         String comment = awaitComment(pull, "takes back applied edits", removed);
         await(

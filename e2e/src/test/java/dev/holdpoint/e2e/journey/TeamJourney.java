@@ -18,9 +18,13 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,6 +41,10 @@ public abstract class TeamJourney {
 
     /** Gitea starts Git for most requests, so faster polls would take the processors from the pods. */
     private static final Duration POLL = Duration.ofMillis(700);
+
+    private static final Pattern CHANGE_TRAILER = Pattern.compile("(?m)^Holdpoint-Change: (\\S+)$");
+
+    private final Set<String> mayFail = new HashSet<>();
 
     protected TeamSite site;
     protected Kubectl admin;
@@ -56,14 +64,32 @@ public abstract class TeamJourney {
                 .isTrue();
     }
 
-    private void await(String pull, String what, BooleanSupplier condition) {
-        assertThat(Wait.quietly(STEP, POLL, condition))
-                .withFailMessage(
-                        () -> "Expected that pull request " + pull + " " + what + ". Its comments, newest first:\n"
-                                + comments(pull).reversed().stream()
-                                        .map(comment -> comment.replaceAll("\n+", " "))
-                                        .collect(Collectors.joining("\n")))
-                .isTrue();
+    /** Ends early if the pull request's change fails, unless the journey expects that. The condition gets the current comments. */
+    private void await(String pull, String what, Predicate<List<String>> condition) {
+        FailureWatch watch = new FailureWatch();
+        boolean reached = Wait.quietly(STEP, POLL, () -> {
+            List<String> comments = comments(pull);
+            if (condition.test(comments)) {
+                return true;
+            }
+            assertThat(!mayFail.contains(pull) && watch.hasFailed(comments))
+                    .withFailMessage(() -> expected(pull, what + ", but its change has ended"))
+                    .isFalse();
+            return false;
+        });
+        assertThat(reached).withFailMessage(() -> expected(pull, what)).isTrue();
+    }
+
+    private String expected(String pull, String what) {
+        return "Expected that pull request " + pull + " " + what + ". Its comments, newest first:\n"
+                + comments(pull).reversed().stream()
+                        .map(comment -> comment.replaceAll("\n+", " "))
+                        .collect(Collectors.joining("\n"));
+    }
+
+    /** Lets later waits outlast a failure on this pull request. A wait that returns a failure's comment does so too. */
+    protected void expectFailure(String pull) {
+        mayFail.add(pull);
     }
 
     public static String found(String pattern, String text) {
@@ -153,17 +179,25 @@ public abstract class TeamJourney {
 
     protected String awaitComment(String pull, String... texts) {
         List<String> found = new ArrayList<>();
-        await(
-                pull,
-                "has a comment with " + List.of(texts),
-                () -> found.addAll(comments(pull).stream()
-                        .filter(comment -> Stream.of(texts)
-                                .allMatch(text -> comment.contains(text)
-                                        || comment.replaceAll(" +", " ").contains(text)))
-                        .toList()));
-        System.err.println(
-                LocalTime.now(ZoneOffset.UTC) + " " + found.getFirst().replaceFirst("(?s)<!-- holdpoint:review.*", ""));
+        await(pull, "has a comment with " + List.of(texts), comments -> found.addAll(with(comments, texts)));
+        if (FailureWatch.isFailure(found.getFirst())) {
+            expectFailure(pull);
+        }
+        print(found.getFirst());
         return found.getFirst();
+    }
+
+    private static List<String> with(List<String> comments, String... texts) {
+        return comments.stream()
+                .filter(comment -> Stream.of(texts)
+                        .allMatch(text -> comment.contains(text)
+                                || comment.replaceAll(" +", " ").contains(text)))
+                .toList();
+    }
+
+    private static void print(String comment) {
+        System.err.println(
+                LocalTime.now(ZoneOffset.UTC) + " " + comment.replaceFirst("(?s)<!-- holdpoint:review.*", ""));
     }
 
     /** The command with this start that a comment prints. */
@@ -171,26 +205,58 @@ public abstract class TeamJourney {
         return found("(" + start + "[^`\n]*)", awaitComment(pull, start));
     }
 
-    /** Returns the head once the comment has these texts, and the head's status asks for approvals. */
+    /**
+     * Returns the head once a comment with these texts shows the head's plan, and the head's status asks for approvals. The operator writes
+     * the comment before it pushes, so the previous head and its status can still be there beside the new comment.
+     */
     protected String awaitPlan(String pull, String... texts) {
-        awaitComment(pull, texts);
-        await(
-                pull,
-                "awaits approval",
-                () -> commitStatus(pull).findValuesAsText("description").stream()
-                        .anyMatch(it -> it.contains("approval")));
-        return head(pull);
+        List<String> heads = new ArrayList<>();
+        await(pull, "awaits approval of its head, in a comment with " + List.of(texts), comments -> {
+            List<String> candidates = with(comments, texts);
+            if (candidates.isEmpty()) {
+                return false;
+            }
+            String head = head(pull);
+            if (statusOf(head).findValuesAsText("description").stream().noneMatch(it -> it.contains("approval"))) {
+                return false;
+            }
+            Optional<String> shown =
+                    candidates.stream().filter(showsPlanOf(head)).findFirst();
+            shown.ifPresent(TeamJourney::print);
+            return shown.isPresent() && heads.add(head);
+        });
+        return heads.getFirst();
+    }
+
+    /** The operator's commit names its changes, and their comment links to each change's folder. An author's commit names none. */
+    private Predicate<String> showsPlanOf(String commit) {
+        String message = asAda().get(
+                        REPOSITORY + "/git/commits/" + commit + "?stat=false&verification=false&files=false")
+                .at("/commit/message")
+                .asText();
+        List<String> folders = CHANGE_TRAILER
+                .matcher(message)
+                .results()
+                .map(it -> "/" + it.group(1) + "/")
+                .toList();
+        return comment -> folders.isEmpty()
+                || comment.contains(commit)
+                || folders.stream().anyMatch(comment::contains);
     }
 
     protected JsonNode commitStatus(String pull) {
-        return asAda().get(REPOSITORY + "/commits/" + head(pull) + "/status");
+        return statusOf(head(pull));
+    }
+
+    private JsonNode statusOf(String commit) {
+        return asAda().get(REPOSITORY + "/commits/" + commit + "/status");
     }
 
     protected void awaitMerge(String pull) {
         await(
                 pull,
                 "is merged",
-                () -> asAda().get(REPOSITORY + "/issues/" + pull)
+                comments -> asAda().get(REPOSITORY + "/issues/" + pull)
                         .at("/pull_request/merged")
                         .asBoolean());
     }

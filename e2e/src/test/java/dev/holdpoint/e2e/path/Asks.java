@@ -9,6 +9,7 @@ import dev.holdpoint.api.EffectName;
 import dev.holdpoint.api.FileEditSpec;
 import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.e2e.cluster.ApplyBarrier;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.List;
 import java.util.Map;

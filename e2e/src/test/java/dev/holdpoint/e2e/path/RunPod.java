@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.e2e.cluster.ApplyBarrier;
 import dev.holdpoint.e2e.cluster.PodProcesses;
 import dev.holdpoint.ports.run.RunEndpoint;
 import dev.holdpoint.ports.run.RunKind;
