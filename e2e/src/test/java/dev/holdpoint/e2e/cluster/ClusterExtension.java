@@ -30,7 +30,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Gives tests a {@link TestCluster}: one per JVM, started when the first test asks for it and stopped after the last. Where
- * it cannot run, each test is skipped by its name with the condition that failed.
+ * it cannot run, each test is skipped by its name with the condition that failed. The cluster gets a node only if one of its test classes
+ * {@link NeedsPods}.
  *
  * <p>{@code -Dholdpoint.cluster=NAME} takes or starts the cluster of that name and leaves it running.
  */
@@ -54,8 +55,11 @@ public final class ClusterExtension extends SharedCluster<TestCluster> implement
     }
 
     private static boolean needsPods(ExtensionContext context) {
-        return AnnotationSupport.isAnnotated(context.getTestMethod(), NeedsPods.class)
-                || AnnotationSupport.isAnnotated(context.getTestClass(), NeedsPods.class);
+        return needsPods(context.getRequiredTestClass());
+    }
+
+    private static boolean needsPods(Class<?> tests) {
+        return AnnotationSupport.isAnnotated(tests, NeedsPods.class);
     }
 
     /** Why a cluster, or one with pods, cannot run here; empty when it can. */
@@ -75,11 +79,15 @@ public final class ClusterExtension extends SharedCluster<TestCluster> implement
         Cache cache = Cache.ofThisMachine();
         Progress progress = new Progress(System.err, cache);
         Optional<String> kept = Optional.ofNullable(System.getProperty("holdpoint.cluster"));
+        // A kept cluster also serves later runs, whose needs are unknown.
+        boolean withNode = kept.isPresent() || unfinishedUsers().anyMatch(ClusterExtension::needsPods);
         NativeCluster cluster = alone(cache, () -> {
             if (kept.isEmpty()) {
                 stopAbandoned(cache, progress);
             }
-            NativeCluster one = named(kept.orElseGet(() -> OwnClusters.name("test")), cache, progress);
+            NativeCluster.Options usual =
+                    NativeCluster.Options.of(ROOT, cache, kept.orElseGet(() -> OwnClusters.name("test")), progress);
+            NativeCluster one = new NativeCluster(withNode ? usual : usual.withoutNode("no selected test needs them"));
             one.up();
             return one;
         });

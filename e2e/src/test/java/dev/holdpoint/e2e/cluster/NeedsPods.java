@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** A test that needs a node; skipped by name, with the reason, where none can run. */
-@Target({ElementType.TYPE, ElementType.METHOD})
+/** A test class that needs a node; its tests are skipped by name, with the reason, where none can run. */
+@Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface NeedsPods {}

@@ -3,6 +3,7 @@ package dev.holdpoint.e2e.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.e2e.forge.InPodLane;
 import dev.holdpoint.runner.EngineRun;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** From a change to its merge, with the real engine and Git but without pods. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@InPodLane
 final class MainPathTest {
     @Test
     void a_change_is_planned_approved_applied_and_merged(@TempDir Path folder) throws Exception {

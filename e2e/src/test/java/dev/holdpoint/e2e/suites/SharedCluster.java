@@ -32,6 +32,11 @@ public abstract class SharedCluster<T extends AutoCloseable> implements Paramete
                 .findFirst();
     }
 
+    /** The classes of this run that use this cluster and have not finished. */
+    protected Stream<Class<?>> unfinishedUsers() {
+        return UnfinishedClasses.all().filter(tests -> of(tests).equals(Optional.<Class<?>>of(getClass())));
+    }
+
     protected Optional<T> running(ExtensionContext context) {
         return Optional.ofNullable(store(context).get(type, type));
     }
@@ -63,9 +68,7 @@ public abstract class SharedCluster<T extends AutoCloseable> implements Paramete
 
     @Override
     public void afterAll(ExtensionContext context) throws Exception {
-        boolean needed = UnfinishedClasses.all()
-                .anyMatch(tests ->
-                        tests != context.getRequiredTestClass() && of(tests).equals(Optional.<Class<?>>of(getClass())));
+        boolean needed = unfinishedUsers().anyMatch(tests -> tests != context.getRequiredTestClass());
         if (!needed && running(context).isPresent()) {
             store(context).remove(type, type).close();
         }
