@@ -872,6 +872,66 @@
         <test.tags>slow &amp; !release &amp; !long</test.tags>
       </properties>
     </profile>
+    <!--
+      -Dholdpoint.part=clusters runs the tests of a suite that need an API server or pods, and -Dholdpoint.part=others the rest.
+      Both run at once after a build, so neither may write a class, or a file of the other.
+    -->
+    <profile>
+      <id>part</id>
+      <activation>
+        <property>
+          <name>holdpoint.part</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <exec.skip>true</exec.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-resources-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <reportsDirectory>${project.build.directory}/surefire-reports/${holdpoint.part}</reportsDirectory>
+                <tempDir>surefire-${holdpoint.part}</tempDir>
+                <systemPropertyVariables>
+                  <jqwik.database>${project.build.directory}/jqwik-database-${holdpoint.part}-${surefire.forkNumber}</jqwik.database>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- Only e2e has such tests. -->
+    <profile>
+      <id>clusters</id>
+      <activation>
+        <property>
+          <name>holdpoint.part</name>
+          <value>clusters</value>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
     <profile>
       <id>release-modules</id>
       <activation>

@@ -134,8 +134,11 @@
         <configuration>
           <!-- SuiteFilter selects the tests of this module. -->
           <groups combine.self="override" />
-          <!-- These tests wait for others more than they work: the other compiler would take their processor time. -->
-          <argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <!--
+            The optimizing JIT and a concurrent collector would take processor time from the servers. Without that JIT, the code
+            cache defaults to 48 MB, which is too small for a JVM that loads every module.
+          -->
+          <argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <e2e.suite>${e2e.suite}</e2e.suite>
           </systemPropertyVariables>

@@ -61,12 +61,12 @@ test_progress() {
   local line classes=0 next=0 quoted=0
   while IFS= read -r line; do
     case "$line" in
-      '[INFO] Building '*']') build_progress <<<"$line" ;;
+      '[INFO] Building '*']') [ -n "${part:-}" ] || build_progress <<<"$line" ;;
       *'[INFO] Running '*)
         classes=$((classes + 1))
         [[ "$SECONDS" -ge "$next" || "$line" == *.e2e.* ]] || continue
         next=$((SECONDS + 20))
-        say "class $classes: ${line##*dev.holdpoint.} ($SECONDS s)"
+        say "${part:+$part: }class $classes: ${line##*dev.holdpoint.} ($SECONDS s)"
         ;;
       *'[ERROR] '*'<<< '*) say "failed: ${line#*'[ERROR] '}"; quoted=20 ;;
       *'[INFO] '*) quoted=0 ;;
@@ -77,8 +77,47 @@ test_progress() {
 
 # One failed test hides no other module's; the summary decides. A test process that dies still ends the build.
 play() {
-  mvn -B -ntp -fae -T2 -Dmaven.test.failure.ignore=true -Dholdpoint.keep="$keep" -Dholdpoint.passed="${passed_tests:-}" \
-    -f "$here/pom.xml" "$@" 2>&1 | tee -a "$here/target/test.log" | test_progress
+  nice -n "${niceness:-0}" "$(type -P mvn || echo "$here/mvnw")" -B -ntp -fae -T2 -Dmaven.test.failure.ignore=true \
+    -Dholdpoint.keep="$keep" -Dholdpoint.passed="${passed_tests:-}" \
+    -f "$here/pom.xml" "$@" 2>&1 | tee -a "$here/target/test${part:+-$part}.log" | test_progress
+}
+
+tests_stamp="$here/e2e/target/.tests-stamp"
+
+# Plays a Maven run that packages every module, and records that, so that neither the launcher nor --integration builds again.
+play_whole_build() {
+  local pom stamp start="$here/target/.build-start" app="$here/operator/app/target"
+  # As in the launcher's build: no folder may get a target later, and no jar of an earlier version may stay.
+  for pom in "$here"/{operator/*,devtools,e2e}/pom.xml; do mkdir -p "${pom%pom.xml}target"; done
+  if changed_since "$app/.launcher-stamp"; then rm -f "$app"/holdpoint-app-*-all.jar; fi
+  rm -f "$tests_stamp"
+  touch "$start"
+  play "$@" || return
+  for stamp in "$app/.launcher-stamp" "$here/devtools/target/.launcher-stamp" "$tests_stamp"; do touch -r "$start" "$stamp"; done
+}
+
+tests_are_built() {
+  ! changed_since "$tests_stamp" && [ -z "$(find "$here"/{crds,e2e/pom.xml,e2e/src} -newer "$tests_stamp" -print -quit)" ]
+}
+
+# Takes a PART of the integration tests (see pom.xml) and its NICENESS.
+play_part() {
+  local part="$1" niceness="$2" status=0
+  : >"$here/target/test-$part.log"
+  say "$part: its log is $here/target/test-$part.log"
+  play test -Dholdpoint.quick -Dholdpoint.suite=integration -Dholdpoint.part="$part" || status=$?
+  say "$part: finished ($SECONDS s)"
+  return "$status"
+}
+
+# The tests on clusters wait for much of their time, so the others compute beside them. Those have timeouts too, and so yield
+# only a little. A pipeline runs both parts, and Ctrl-C reaches both.
+play_integration() {
+  local status=0
+  tests_are_built || play_whole_build package -Dholdpoint.quick -DskipTests || return
+  { play_part clusters 0 >&3 | play_part others 5; } 3>&1 || status=$?
+  cat "$here"/target/test-{clusters,others}.log >>"$here/target/test.log"
+  return "$status"
 }
 
 # Without one of these programs, its tests are skipped.
@@ -91,10 +130,11 @@ provide_test_tools() {
 
 play_suite() {
   case "$1" in
-    default) play verify ;;
+    default) play_whole_build verify ;;
     fast) play test -Dholdpoint.quick -Dholdpoint.suite=fast ;;
     release-modules) play test -pl '!e2e' -Dholdpoint.quick -Dholdpoint.suite="$1" ;;
-    integration | release-run) play verify -Dholdpoint.quick -Dholdpoint.suite="$1" ;;
+    integration) play_integration ;;
+    release-run) play verify -Dholdpoint.quick -Dholdpoint.suite="$1" ;;
     *) { [[ "$1" != demo && "$1" != exhaustive-run ]] || play_demo; } && play verify -Dholdpoint.quick -Dholdpoint.full=true -Dholdpoint.suite="$1" ;;
   esac
 }

@@ -53,7 +53,7 @@ class PassedTestsTest {
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
                                 .selectors(DiscoverySelectors.selectClasses(Passes.class, FailsOnce.class, Skips.class))
-                                .filters(new SuiteFilter("fast", passed.read()))
+                                .filters(new SuiteFilter("fast", "", passed.read()))
                                 .build(),
                         passed);
         return List.copyOf(RAN);

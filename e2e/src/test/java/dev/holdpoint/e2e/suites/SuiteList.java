@@ -19,6 +19,12 @@ record SuiteList(List<Entry> entries) {
     static final List<String> NEEDS =
             List.of("nothing", "tools", "engine", "mock-cloud", "gitea", "api-server", "pods");
 
+    private static final String CLUSTERS = "clusters";
+    private static final String OTHERS = "others";
+
+    /** The processes that run a suite side by side. */
+    static final List<String> PARTS = List.of(CLUSTERS, OTHERS);
+
     record Entry(String run, List<String> suites, String needs, Pattern pattern) {
         boolean repeats() {
             return run.startsWith("+");
@@ -61,6 +67,16 @@ record SuiteList(List<Entry> entries) {
         return entries.stream()
                 .filter(entry -> !entry.repeats() && entry.matches(test))
                 .findFirst();
+    }
+
+    /** One part has all tests with a cluster, so that only one cluster runs at a time. */
+    String partOf(TestMethod test) {
+        return entryOf(test)
+                        .map(Entry::needs)
+                        .filter(List.of("api-server", "pods")::contains)
+                        .isPresent()
+                ? CLUSTERS
+                : OTHERS;
     }
 
     boolean runs(String selection, TestMethod test) {

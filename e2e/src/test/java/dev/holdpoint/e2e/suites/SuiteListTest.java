@@ -29,10 +29,14 @@ class SuiteListTest {
     private static final SuiteList LIST = SuiteList.read();
     private static final List<TestMethod> ALL = discover("");
 
-    /** Collects in a filter, because the finished plan omits the methods of a parameterized class. */
     private static List<TestMethod> discover(String suite) {
+        return discover(suite, "");
+    }
+
+    /** Collects in a filter, because the finished plan omits the methods of a parameterized class. */
+    private static List<TestMethod> discover(String suite, String part) {
         List<TestMethod> found = new ArrayList<>();
-        SuiteFilter filter = new SuiteFilter(suite, Set.of());
+        SuiteFilter filter = new SuiteFilter(suite, part, Set.of());
         PostDiscoveryFilter collector = test -> {
             FilterResult result = filter.apply(test);
             if (result.included()) {
@@ -86,6 +90,29 @@ class SuiteListTest {
                 .extracting(test -> test.type().getSimpleName())
                 .contains("ForgedPlanTest", "KubeStateStoreTest", "FirstChangeTest")
                 .doesNotContain("StaticProfileTest", "MutantsTest", "StackInputsRunTest");
+    }
+
+    @Test
+    void each_integration_test_is_in_exactly_one_part() {
+        List<TestMethod> clusters = discover("integration", "clusters");
+        List<TestMethod> others = discover("integration", "others");
+
+        assertThat(Stream.concat(clusters.stream(), others.stream())
+                        .map(TestMethod::name)
+                        .sorted()
+                        .toList())
+                .isEqualTo(ALL.stream()
+                        .filter(test -> LIST.runs("integration", test))
+                        .map(TestMethod::name)
+                        .sorted()
+                        .toList());
+        assertThat(clusters)
+                .extracting(test -> test.type().getSimpleName())
+                .contains("KubeStateStoreTest", "FirstChangeTest");
+        assertThat(others)
+                .extracting(test -> test.type().getSimpleName())
+                .contains("ForgedPlanTest", "GiteaForgeTest", "GitHubForgeTest");
+        assertThatThrownBy(() -> discover("integration", "pods")).hasMessageContainingAll("clusters", "found: pods");
     }
 
     @Test
