@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,8 +68,12 @@ class LauncherTest {
     }
 
     private static Command.Result test(String... words) {
+        return launcher("test", words);
+    }
+
+    private static Command.Result launcher(String command, String... words) {
         List<String> line =
-                new ArrayList<>(List.of("bash", ROOT.resolve("holdpoint").toString(), "test"));
+                new ArrayList<>(List.of("bash", ROOT.resolve("holdpoint").toString(), command));
         line.addAll(List.of(words));
         return Command.of(line)
                 .with("HOLDPOINT_JAVA_HOME", System.getProperty("java.home"))
@@ -76,21 +81,28 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "--help",
-                "dev --help",
-                "dev up --help",
-                "dev down --help",
-                "dev status --help",
-                "demo --help",
-                "dist --help"
-            })
-    void dev_demo_and_their_subcommands_explain_themselves(String words) {
-        StringWriter out = new StringWriter();
-        CommandLine line = Dev.line().setOut(new PrintWriter(out));
-        assertThat(line.execute(words.split(" "))).isZero();
-        assertThat(out.toString()).contains("Usage: holdpoint", "--help");
+    @ValueSource(strings = {"--help", "-h"})
+    void every_command_of_a_clone_explains_itself(String flag) {
+        assertThat(paths("", Dev.line()).toList())
+                .contains("demo ", "dev image ")
+                .allSatisfy(path -> {
+                    StringWriter out = new StringWriter();
+                    CommandLine line = Dev.line().setOut(new PrintWriter(out));
+                    assertThat(line.execute((path + flag).split(" ", -1))).isZero();
+                    assertThat(out.toString()).startsWith("Usage: holdpoint " + path);
+                });
+        for (String command : List.of("test", "lint", "docs")) {
+            Command.Result result = launcher(command, flag);
+            assertThat(result.output()).startsWith("Usage: holdpoint " + command);
+            assertThat(result.exit()).isZero();
+        }
+    }
+
+    private static Stream<String> paths(String path, CommandLine command) {
+        return Stream.concat(
+                Stream.of(path),
+                command.getSubcommands().values().stream()
+                        .flatMap(below -> paths(path + below.getCommandName() + " ", below)));
     }
 
     @ParameterizedTest

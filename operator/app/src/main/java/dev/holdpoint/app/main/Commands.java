@@ -6,6 +6,7 @@ import dev.holdpoint.app.runs.PodDependencies;
 import dev.holdpoint.app.runs.RunCommand;
 import dev.holdpoint.app.services.CanaryCommand;
 import dev.holdpoint.app.services.ConsoleCommand;
+import dev.holdpoint.app.services.ProviderCacheCommand;
 import dev.holdpoint.app.services.RetentionCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserSession;
@@ -244,6 +245,12 @@ final class Commands {
                 "run",
                 "Works inside a run pod.",
                 () -> new RunCommand(() -> new PodDependencies(System.getenv())));
+        String providers = "Downloads and verifies providers; runs in the cluster.";
+        list(Group.PODS, "provider-cache", providers, () -> {
+            CommandSpec spec = CommandSpec.wrapWithoutInspection(new ProviderCacheCommand());
+            spec.usageMessage().description(providers);
+            return spec;
+        });
     }
 
     private Commands() {}
@@ -260,6 +267,7 @@ final class Commands {
         CommandLine line = new CommandLine(root());
         if (args.length > 0 && ALL.containsKey(args[0])) {
             line.addSubcommand(args[0], ALL.get(args[0]).command().get());
+            addHelp(line);
         } else {
             ALL.forEach((name, listed) -> line.addSubcommand(name, onlyListed(listed.sentence())));
         }
@@ -267,6 +275,20 @@ final class Commands {
         line.setExpandAtFiles(false);
         line.setParameterExceptionHandler((error, given) -> usageError(error));
         return line;
+    }
+
+    /** Gives {@code -h} and {@code --help} to each command of this tree that does not declare them. */
+    private static void addHelp(CommandLine command) {
+        if (command.getCommandSpec().findOption("--help") == null) {
+            command.getCommandSpec().addOption(helpOption());
+        }
+        command.getSubcommands().values().forEach(Commands::addHelp);
+    }
+
+    private static OptionSpec helpOption() {
+        return flag("-h", "--help", "Show this help message and exit.")
+                .usageHelp(true)
+                .build();
     }
 
     private static int usageError(CommandLine.ParameterException error) {
@@ -327,9 +349,7 @@ final class Commands {
         CommandSpec spec = CommandSpec.wrapWithoutInspection(nothing);
         nothing.spec = spec;
         spec.name("holdpoint")
-                .addOption(flag("-h", "--help", "Show this help message and exit.")
-                        .usageHelp(true)
-                        .build())
+                .addOption(helpOption())
                 .addOption(flag("-V", "--version", "Print version information and exit.")
                         .versionHelp(true)
                         .build())

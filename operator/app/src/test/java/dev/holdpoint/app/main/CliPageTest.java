@@ -15,7 +15,8 @@ import picocli.CommandLine.Help;
 class CliPageTest {
 
     /** Entry points of Holdpoint's own pods. */
-    private static final Set<String> IN_CLUSTER = Set.of("operator", "attestor", "canary", "retention", "run");
+    private static final Set<String> IN_CLUSTER =
+            Set.of("operator", "attestor", "canary", "retention", "run", "provider-cache");
 
     private static final int WIDTH = 100;
 
@@ -37,7 +38,8 @@ class CliPageTest {
                 <!-- Generated: mvn -pl operator/app -am test -Dtest=CliPageTest -Dholdpoint.write -->
 
                 `demo`, `test`, `lint`, `docs`, `dev` and `dist` run only from a clone; see [Getting started](../start/getting-started.md), [Testing](../develop/testing.md) and [Release files](../develop/release-files.md).
-                `operator`, `attestor`, `canary`, `retention` and `run` are the entry points of Holdpoint's own pods.
+                `operator`, `attestor`, `canary`, `retention`, `run` and `provider-cache` are the entry points of Holdpoint's own pods.
+                Flags take [any unambiguous spelling of a time](times.md).
 
                 """);
         text.append(help(Commands.lineFor()));

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 @Tag("slow")
@@ -34,7 +36,7 @@ final class CommandsTest {
     @Test
     void help_groups_the_commands_for_people_and_loads_none_of_them() {
         String list = help("--help");
-        List<String> ofPods = List.of("operator", "attestor", "canary", "retention", "run");
+        List<String> ofPods = List.of("operator", "attestor", "canary", "retention", "run", "provider-cache");
         assertThat(list)
                 .containsSubsequence(
                         "Set up:\n  init ", "Propose changes:\n  propose ", "Review and approve:\n  approve ");
@@ -96,6 +98,29 @@ final class CommandsTest {
     @Test
     void a_command_explains_itself() {
         assertThat(help("scan", "--help")).contains("--stack");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--help", "-h"})
+    void every_command_and_subcommand_prints_its_own_help(String flag) {
+        List<String> paths = Commands.names().stream()
+                .flatMap(name ->
+                        paths(name, Commands.lineFor(name).getSubcommands().get(name)))
+                .toList();
+
+        assertThat(paths).contains("version", "settings sign", "run", "provider-cache");
+        assertThat(paths)
+                .allSatisfy(path -> assertThat(help((path + " " + flag).split(" ", -1)))
+                        .startsWith("Usage: holdpoint " + path)
+                        .contains("--help"));
+        assertThat(help(flag)).startsWith("Usage: holdpoint");
+    }
+
+    private static Stream<String> paths(String path, CommandLine command) {
+        return Stream.concat(
+                Stream.of(path),
+                command.getSubcommands().values().stream()
+                        .flatMap(below -> paths(path + " " + below.getCommandName(), below)));
     }
 
     @Test
