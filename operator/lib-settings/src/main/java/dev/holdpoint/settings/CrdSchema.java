@@ -50,6 +50,15 @@ public final class CrdSchema {
         return new FieldSchema(spec, false);
     }
 
+    /** A copy of a spec that {@link SettingsFile} has accepted, with its times as they are signed. */
+    public JsonNode withSignedTimes(JsonNode written) {
+        JsonNode copy = written.deepCopy();
+        TimeFields.normalize(spec, copy, "spec").ifPresent(problem -> {
+            throw new IllegalArgumentException(problem.message());
+        });
+        return copy;
+    }
+
     /** The first wrong field, with what is expected there. */
     public Optional<String> problem(JsonNode value) {
         return withLimits().problem(value, "spec").map(FieldProblem::message);

@@ -40,6 +40,11 @@ public final class FieldSchema {
         return new FieldSchema(schema, false);
     }
 
+    /** See {@link TimeFields#normalize}. */
+    Optional<FieldProblem> normalizeTimes(JsonNode value, String at) {
+        return TimeFields.normalize(root, value, at);
+    }
+
     /** The first mistake. Only the items of lists must have their required fields. */
     Optional<FieldProblem> problem(JsonNode value, String at) {
         return problem(root, value, at);

@@ -24,14 +24,16 @@ public record LocatedDocument(JsonNode tree, String text, int index, String root
     private static final Set<String> TOP = Set.of("apiVersion", "kind", "metadata", "spec", "status");
 
     /**
-     * The spec of one of Holdpoint's kinds, or its first mistake.
+     * The spec of one of Holdpoint's kinds with its times as the CRD stores them, or its first mistake.
      *
      * @param schema of the spec
      */
     public <T> Parsed<T> spec(FieldSchema schema, ObjectMapper mapper, Class<T> type) {
+        JsonNode value = tree.path("spec").deepCopy();
         return strayField()
+                .or(() -> schema.normalizeTimes(value, "spec"))
                 .<Parsed<T>>map(this::refuse)
-                .orElseGet(() -> field("spec", schema, mapper, type))
+                .orElseGet(() -> bind("spec", value, schema, mapper, type))
                 .then(spec -> AddressPatterns.unmatchable(spec)
                         .<Parsed<T>>map(this::refuse)
                         .orElseGet(() -> new Parsed.Ok<>(spec)));
@@ -50,11 +52,13 @@ public record LocatedDocument(JsonNode tree, String text, int index, String root
     }
 
     <T> Parsed<T> field(String name, FieldSchema schema, ObjectMapper mapper, Class<T> type) {
-        Optional<FieldProblem> problem = schema.problem(tree.path(name), name);
+        return bind(name, tree.path(name), schema, mapper, type);
+    }
+
+    private <T> Parsed<T> bind(String name, JsonNode value, FieldSchema schema, ObjectMapper mapper, Class<T> type) {
+        Optional<FieldProblem> problem = schema.problem(value, name);
         try {
-            return problem.isPresent()
-                    ? refuse(problem.get())
-                    : new Parsed.Ok<>(mapper.treeToValue(tree.path(name), type));
+            return problem.isPresent() ? refuse(problem.get()) : new Parsed.Ok<>(mapper.treeToValue(value, type));
         } catch (JsonProcessingException e) {
             return refuse(FieldProblem.unbound(name, e));
         }

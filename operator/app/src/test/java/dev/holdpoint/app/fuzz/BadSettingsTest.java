@@ -37,7 +37,7 @@ class BadSettingsTest {
         ChangePolicy | standing: [STANDING, STANDING] | two auto-approval rules have the same name
         ChangePolicy | standing: [{name: a, types: [x_y], effects: [Update], UNTIL}] | needs attributes with the effect Update
         ChangePolicy | standing: [{name: a, types: ['x_*'], effects: [Create], UNTIL}] | cannot use wildcards in types
-        ChangePolicy | standing: [{name: a, types: [x_y], effects: [Create], until: '2027-02-31T00:00:00Z', uses: 1, atMost: 1}] | an auto-approval rule's until must be a valid time
+        ChangePolicy | standing: [{name: a, types: [x_y], effects: [Create], until: '2020-01-01T00:00:00Z', uses: 1, atMost: 1}] | an auto-approval rule's until must be a valid time
         DeletionGuard | reason: a | a guard must say which resources it covers
         DeletionGuard | types: [] | spec.types: expected at least 1 items, found 0
         DeletionGuard | types: [x], stack: A_B | spec.stack: expected a text that matches
@@ -48,7 +48,8 @@ class BadSettingsTest {
         InfrastructureStack | moduleDownloads: {hosts: [git.example]} | moduleDownloads needs capabilities
         InfrastructureStack | observe: {backend: s3, config: [{name: bucket, value: a}]} | observe needs capabilities
         InfrastructureStack | stage: Production, disposable: {until: '2027-01-01'} | a production stack cannot be disposable
-        InfrastructureStack | stage: Development, disposable: {until: '2027-02-31'} | disposable.until must be a valid date
+        InfrastructureStack | stage: Development, disposable: {until: '2020-01-01'} | disposable.until must be a valid date
+        InfrastructureStack | stage: Development, disposable: {until: '2027-02-31'} | spec.disposable.until: this date does not exist
         """.replace("STANDING", "{name: a, types: [x_y], effects: [Create], UNTIL}")
             .replace("DIGEST", "a".repeat(64))
             .replace("UNTIL", "until: '2027-01-01T00:00:00Z', uses: 1, atMost: 1")

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.guard;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.LiftStatus;
+import dev.holdpoint.cli.TimeFlag;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
@@ -93,8 +94,7 @@ record GuardFile(DocumentEditor editor) {
     }
 
     private Stream<GuardLift> unexpired(Instant now) {
-        return lifts(guard())
-                .filter(lift -> now.isBefore(LiftOptions.time(editor.file() + ": until", lift.until, now)));
+        return lifts(guard()).filter(lift -> now.isBefore(TimeFlag.read(editor.file() + ": until", lift.until, now)));
     }
 
     private static Stream<GuardLift> lifts(DeletionGuard guard) {

@@ -3,15 +3,14 @@ package dev.holdpoint.cli.guard;
 import dev.holdpoint.api.BackupRecord;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.LiftStatus;
+import dev.holdpoint.cli.TimeFlag;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.core.verdict.input.DataWaiver;
 import dev.holdpoint.core.verdict.input.TestedBackup;
 import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.LiftHistory;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -110,18 +109,20 @@ final class LiftOptions {
                 && isUnsetOr("--taken", taken, backup.taken, now)
                 && isUnsetOr("--restored", restored, backup.restored, now)
                 && new TestedBackup(
-                                backup.copy, time("taken", backup.taken, now), time("restored", backup.restored, now))
+                                backup.copy,
+                                TimeFlag.read("taken", backup.taken, now),
+                                TimeFlag.read("restored", backup.restored, now))
                         .counts(now, now);
     }
 
     private static boolean isUnsetOr(String flag, String given, String written, Instant now) {
-        return given == null || time(flag, given, now).toString().equals(written);
+        return given == null || TimeFlag.read(flag, given, now).toString().equals(written);
     }
 
     /** @param ask prints a question and returns the answer, which is empty without a terminal */
     GuardLift lift(LiftStatus wanted, UnaryOperator<String> ask, InstantSource clock) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        Instant end = until == null ? now.plus(TestedBackup.FRESH) : time("--until", until, now);
+        Instant end = until == null ? now.plus(TestedBackup.FRESH) : TimeFlag.read("--until", until, now);
         if (!end.isAfter(now) || end.isAfter(now.plus(LiftHistory.LONGEST))) {
             throw UserError.badInput("--until must be within the next seven days");
         }
@@ -183,11 +184,11 @@ final class LiftOptions {
             throw UserError.badInput(
                     backup.copy + " is an automatic backup, which is deleted with its resource. Take a manual one");
         }
-        Instant made = time(
+        Instant made = TimeFlag.read(
                 "--taken",
                 answer(taken, ask, "When was it taken (as in " + clock.instant().truncatedTo(ChronoUnit.HOURS) + ")? "),
                 clock.instant());
-        Instant tested = time(
+        Instant tested = TimeFlag.read(
                 "--restored",
                 answer(restored, ask, "When did you restore it as a test (a time, or now)? "),
                 clock.instant());
@@ -209,18 +210,5 @@ final class LiftOptions {
                     "nothing was lifted. Name the backup with --backup, --taken and --restored, or pass --no-backup if the change does not destroy the resource");
         }
         return text;
-    }
-
-    /** Takes any offset and fractions of seconds, as cloud CLIs print them. */
-    static Instant time(String what, String text, Instant now) {
-        try {
-            return (text.equals("now")
-                            ? now
-                            : OffsetDateTime.parse(text.replaceFirst(" ", "T")).toInstant())
-                    .truncatedTo(ChronoUnit.SECONDS);
-        } catch (DateTimeException e) {
-            throw UserError.badInput(what + ": '" + Sentences.visible(text)
-                    + "' is not a time with a zone; write it as " + now.truncatedTo(ChronoUnit.HOURS));
-        }
     }
 }

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.ledger;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
+import dev.holdpoint.cli.TimeFlag;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.settings.SettingsReader;
@@ -14,7 +15,6 @@ import dev.holdpoint.core.approval.VoteFinding;
 import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.change.RefNames;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -113,11 +113,7 @@ public final class VoteVerifyCommand extends CliCommand {
     }
 
     private Instant instant() {
-        try {
-            return at == null ? Instant.now() : Instant.parse(at);
-        } catch (DateTimeException e) {
-            throw UserError.badInput("--at is written as in 2026-11-20T12:00:00Z");
-        }
+        return at == null ? Instant.now() : TimeFlag.read("--at", at, Instant.now());
     }
 
     private static String word(StepResult.Status status) {

@@ -2,13 +2,12 @@ package dev.holdpoint.cli.report;
 
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.review.text.Sentences;
-import java.time.DateTimeException;
+import dev.holdpoint.settings.TimeSpelling;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The time that a report covers, with both ends. The ledger counts whole seconds. */
@@ -30,22 +29,20 @@ record ReportPeriod(Instant since, Instant until) {
     }
 
     private static Instant time(String flag, String text, Instant now, Duration timeOfDay) {
-        if (text.matches("[0-9]{1,5}[hd]")) {
-            long amount = Long.parseLong(text.substring(0, text.length() - 1));
-            return now.minus(amount, text.endsWith("h") ? ChronoUnit.HOURS : ChronoUnit.DAYS);
+        String age = text.strip().toLowerCase(Locale.ROOT);
+        if (age.equals("now")) {
+            return now;
         }
-        try {
-            return text.contains("T")
-                    ? OffsetDateTime.parse(text).toInstant()
-                    : LocalDate.parse(text)
-                            .atStartOfDay(ZoneOffset.UTC)
-                            .toInstant()
-                            .plus(timeOfDay);
-        } catch (DateTimeException e) {
-            throw UserError.badInput(flag + " " + Sentences.visible(text)
-                    + " is not a time. Give an age such as 12h or 7d, a date such as 2026-11-01,"
-                    + " or a time with a zone such as 2026-11-01T08:00Z");
+        if (age.matches("[0-9]{1,5}[hd]")) {
+            long amount = Long.parseLong(age.substring(0, age.length() - 1));
+            return now.minus(amount, age.endsWith("h") ? ChronoUnit.HOURS : ChronoUnit.DAYS);
         }
+        return TimeSpelling.day(text)
+                .ok()
+                .map(day -> day.atStartOfDay(ZoneOffset.UTC).toInstant().plus(timeOfDay))
+                .orElseGet(() -> TimeSpelling.moment(text)
+                        .orThrow(why -> UserError.badInput(flag + " " + Sentences.visible(text) + " is not a time: "
+                                + why + ". An age such as 12h or 7d and a date such as 2026-11-01 work too")));
     }
 
     boolean contains(Instant time) {

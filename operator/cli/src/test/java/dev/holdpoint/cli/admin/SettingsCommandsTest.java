@@ -95,6 +95,58 @@ class SettingsCommandsTest {
     }
 
     @Test
+    void a_time_is_signed_in_utc_and_written_back_for_kubectl() throws IOException {
+        Files.writeString(file, Serialization.asYaml(shop.roster(1)) + """
+                ---
+                apiVersion: holdpoint.dev/v1alpha1
+                kind: ChangePolicy
+                metadata: {name: default}
+                spec:
+                  version: 1
+                  standing:
+                  - until: 2027-02-28T01:00:00+01:00 # end of the quarter
+                    name: more-tasks
+                    types: [aws_ecs_service]
+                    effects: [Create]
+                    atMost: 1
+                    uses: 1
+                  freezes:
+                  - {from: 2027-11-25 00:00 UTC, until: !!timestamp 2027-11-30t00:00:00.25-05:00, reason: sale}
+                  windows:
+                  - {from: 9:00, until: 4:30 pm, zone: Europe/Berlin}
+                """);
+
+        assertThat(sign("ada").output()).contains("2027-02-28T00:00:00Z");
+        assertThat(sign("ben").exit()).isEqualTo(Exit.DONE);
+
+        assertThat(Files.readString(file))
+                .contains(
+                        "until: \"2027-02-28T00:00:00Z\" # end of the quarter",
+                        "{from: \"2027-11-25T00:00:00Z\", until: \"2027-11-30T05:00:00Z\", reason: sale}",
+                        "{from: \"09:00\", until: \"16:30\", zone: Europe/Berlin}");
+        assertThat(verify().exit()).isEqualTo(Exit.DONE);
+    }
+
+    @Test
+    void a_time_without_a_zone_is_not_signed() throws IOException {
+        String text = """
+                apiVersion: holdpoint.dev/v1alpha1
+                kind: DeletionGuard
+                metadata: {name: orders}
+                spec:
+                  lifts:
+                  - {address: aws_db_instance.orders, until: 2027-02-28 18:00}
+                """;
+        Files.writeString(file, text);
+
+        Cli signed = sign("ada");
+
+        assertThat(signed.exit()).isEqualTo(Exit.BAD_INPUT);
+        assertThat(signed.output()).contains("line 6: spec.lifts[0].until", "2027-02-28T18:00Z for UTC");
+        assertThat(file).hasContent(text);
+    }
+
+    @Test
     void ssh_keygen_itself_accepts_what_was_put_in() throws IOException {
         sign("ada");
         Path allowed = Files.writeString(

@@ -109,7 +109,7 @@ final class GuardLiftCommandTest {
         assertBad("--backup, --taken and --restored", "", GUARD, DATABASE);
         assertBad("automatic backup", "arn:aws:rds:eu-west-1:1:snapshot:rds:orders\n", GUARD, DATABASE);
         assertBad("last three days", "last\n2026-11-01T00:00Z\nnow\n", GUARD, DATABASE);
-        assertBad("not a time with a zone", "last\nyesterday\n", GUARD, DATABASE);
+        assertBad("'yesterday' is not a time: expected a date", "last\nyesterday\n", GUARD, DATABASE);
         assertBad("seven days", ANSWERS, GUARD, DATABASE, "--until", "2027-01-01T00:00Z");
         assertBad("no DeletionGuard shop", ANSWERS, "shop", DATABASE);
         assertBad("not the address of one resource", ANSWERS, GUARD, "aws_db_instance.*");

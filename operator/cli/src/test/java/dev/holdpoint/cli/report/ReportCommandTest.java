@@ -200,6 +200,13 @@ final class ReportCommandTest {
     }
 
     @Test
+    void the_period_takes_other_spellings_of_a_time() {
+        assertThat(report("--since", "2026/11/3", "--until", "2026-11-20 12:30 +0100")
+                        .output())
+                .contains("From 2026-11-03T00:00:00Z", "2026-11-20T11:30:00Z");
+    }
+
+    @Test
     void a_quiet_period_says_so() {
         assertThat(report("--since", "2h").output())
                 .contains("From 2026-11-20T10:00:00Z", "Finished changes, by tier: none")

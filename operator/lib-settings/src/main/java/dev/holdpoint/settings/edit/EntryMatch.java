@@ -1,6 +1,7 @@
 package dev.holdpoint.settings.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.settings.TimeSpelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +39,13 @@ record EntryMatch(int position, Optional<String> name, JsonNode value) {
         return items;
     }
 
-    /** The first field names an item, as {@code name} or {@code address} does. */
+    /** The first field names an item, as {@code name} or {@code address} does. A time may have been written back in UTC. */
     private static boolean sharesFirstField(JsonNode old, JsonNode now) {
-        return now.propertyStream().limit(1).anyMatch(it -> it.getValue().equals(old.get(it.getKey())));
+        return now.propertyStream()
+                .limit(1)
+                .anyMatch(it -> it.getValue().equals(old.get(it.getKey()))
+                        || TimeSpelling.same(
+                                it.getValue().asText(), old.path(it.getKey()).asText()));
     }
 
     boolean isKept() {

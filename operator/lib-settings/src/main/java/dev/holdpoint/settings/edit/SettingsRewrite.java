@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.settings.CanonicalSettings;
+import dev.holdpoint.settings.CrdSchema;
 import dev.holdpoint.settings.SettingsFile;
 import dev.holdpoint.settings.YamlDocuments;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -53,8 +54,11 @@ public final class SettingsRewrite {
         ObjectNode spec = after.objectNode();
         next.signatures().forEach(it -> spec.withArrayProperty("signatures").add(it));
         spec.setAll(withSmallNumbers(after));
-        // A field that means the same stays as it is written, for example with a null in it.
-        written.propertyStream()
+        // A field that means the same stays as it is written, for example with a null in it. Only its times are
+        // rewritten, so that kubectl can apply the file.
+        CrdSchema.of(old.getKind())
+                .withSignedTimes(written)
+                .propertyStream()
                 .filter(it -> !it.getKey().equals("signatures")
                         && before.path(it.getKey()).equals(after.path(it.getKey())))
                 .forEach(it -> spec.set(it.getKey(), it.getValue()));
