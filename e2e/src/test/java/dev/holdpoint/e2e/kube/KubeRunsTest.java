@@ -33,6 +33,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +75,7 @@ class KubeRunsTest {
         this.pods = PaperPods.of(test);
         test.stack(STACK);
         operator = client("controller");
-        server = new RunApiServer(0, Instant.now());
+        server = new RunApiServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Instant.now());
         address = server.desk(RunEndpoint.OPERATOR, "127.0.0.1");
         server.serve(new KubePodProof(operator, address, own), desk);
         runs = runs(operator, address);

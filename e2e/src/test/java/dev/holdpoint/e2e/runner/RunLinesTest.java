@@ -9,6 +9,8 @@ import dev.holdpoint.runner.transport.RunApiServer;
 import dev.holdpoint.testing.MemoryGate;
 import dev.holdpoint.testing.MemoryRunApi;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -51,7 +53,8 @@ class RunLinesTest {
 
         @Override
         public RunClient line(Optional<RunApi.Assignment> assignment) throws IOException {
-            server = new RunApiServer(0, Instant.parse("2030-01-01T00:00:00Z"));
+            server = new RunApiServer(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Instant.parse("2030-01-01T00:00:00Z"));
             RunEndpoint desk = server.desk(RunEndpoint.OPERATOR, "127.0.0.1");
             server.serve(token -> Optional.of(POD), new MemoryRunApi(pod -> assignment));
             return new RunApiClient(desk.address(), desk.pin(), Files.writeString(folder.resolve("token"), "token"));

@@ -20,8 +20,6 @@ import org.slf4j.LoggerFactory;
 
 /** Offers a {@link DownloadingCache} on loopback, so that only the role in the same pod can start a download. */
 public final class CacheServer implements AutoCloseable {
-    /** The port in a role's pod. */
-    public static final int PORT = 8445;
 
     static final String VERSIONS = "/versions";
     static final String FETCH = "/fetch";
@@ -59,6 +57,11 @@ public final class CacheServer implements AutoCloseable {
             return null;
         });
         server.start();
+    }
+
+    /** The port for a role whose run API has this one. Only the role in the same pod connects to it. */
+    public static int portBeside(int runApiPort) {
+        return runApiPort + 2;
     }
 
     public int port() {

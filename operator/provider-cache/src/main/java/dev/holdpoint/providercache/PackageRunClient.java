@@ -46,8 +46,9 @@ public final class PackageRunClient implements RunClient {
         if (!Files.isDirectory(paths.downloads())) {
             return line;
         }
-        String role = URI.create(environment.get(RunPaths.DESK)).getHost();
-        PackageRunClient wrapped = new PackageRunClient(line, new InetSocketAddress(role, PackageServer.PORT), paths);
+        URI role = URI.create(environment.get(RunPaths.DESK));
+        PackageRunClient wrapped = new PackageRunClient(
+                line, new InetSocketAddress(role.getHost(), PackageServer.portBeside(role.getPort())), paths);
         Thread.ofPlatform().daemon().start(() -> wrapped.prefetchUntilAssigned(environment.get(RunLabels.STACK_ENV)));
         return wrapped;
     }

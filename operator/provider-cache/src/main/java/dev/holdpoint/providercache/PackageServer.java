@@ -27,8 +27,6 @@ import org.slf4j.LoggerFactory;
  * size and bytes. {@code stack NAME} is answered with one string: the packages that the stack used last.
  */
 public final class PackageServer implements AutoCloseable {
-    /** The port in a role's pod. */
-    public static final int PORT = 8444;
 
     static final String PACKAGE = "package";
     static final String STACK = "stack";
@@ -49,6 +47,11 @@ public final class PackageServer implements AutoCloseable {
         this.store = store;
         this.listener = ServerSocketChannel.open().bind(address);
         this.acceptor = Thread.ofPlatform().daemon().name("packages").start(this::accept);
+    }
+
+    /** The port for a role whose run API has this one. A run knows only the run API's address, and finds this server by it. */
+    public static int portBeside(int runApiPort) {
+        return runApiPort + 1;
     }
 
     public int port() {

@@ -1,5 +1,6 @@
 package dev.holdpoint.app.main;
 
+import dev.holdpoint.app.process.PodLayout;
 import dev.holdpoint.app.roles.AttestorCommand;
 import dev.holdpoint.app.roles.OperatorCommand;
 import dev.holdpoint.app.runs.PodDependencies;
@@ -228,18 +229,18 @@ final class Commands {
         list(Group.DEVELOP, "dev", "The local cluster: up, down, status.", () -> new CloneOnly());
         list(Group.DEVELOP, "dist", "Builds a release: CLI archive, image, chart, SBOM.", () -> new CloneOnly());
 
-        list(Group.PODS, "operator", "The controller; runs in the cluster.", () -> new OperatorCommand());
-        list(Group.PODS, "attestor", "The attestor; runs in the cluster.", () -> new AttestorCommand());
+        list(Group.PODS, "operator", "The controller; runs in the cluster.", () -> new OperatorCommand(PodLayout.POD));
+        list(Group.PODS, "attestor", "The attestor; runs in the cluster.", () -> new AttestorCommand(PodLayout.POD));
         list(
                 Group.PODS,
                 "canary",
                 "Tries what the API server must deny; runs in the cluster.",
-                () -> new CanaryCommand());
+                () -> new CanaryCommand(PodLayout.POD));
         list(
                 Group.PODS,
                 "retention",
                 "Deletes plans that nobody needs; runs in the cluster.",
-                () -> new RetentionCommand());
+                () -> new RetentionCommand(PodLayout.POD));
         list(
                 Group.PODS,
                 "run",

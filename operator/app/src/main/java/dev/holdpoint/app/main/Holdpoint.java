@@ -3,8 +3,7 @@ package dev.holdpoint.app.main;
 import dev.holdpoint.app.logging.RoleLogging;
 import dev.holdpoint.app.process.BouncyCastleEd25519;
 import dev.holdpoint.app.process.OutboundDefaults;
-import dev.holdpoint.app.runs.RunCommand;
-import dev.holdpoint.app.services.ProviderCacheCommand;
+import dev.holdpoint.app.process.PodLayout;
 import dev.holdpoint.cli.AgentCredential;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.check.CheckCommand;
@@ -30,6 +29,19 @@ public final class Holdpoint {
         if (hook.isPresent()) {
             System.exit(hook.get().call());
         }
+        prepare(args);
+        System.exit(run(args));
+    }
+
+    /** Runs a container's command outside a container, and returns its exit code. See {@link PodLayout}. */
+    public static int runContainer(PodLayout layout, String... args) {
+        prepare(args);
+        return run(ContainerCommands.literally(layout, args).orElse(() -> {
+            throw new Stalled("'" + String.join(" ", args) + "' can run only in a real container");
+        }));
+    }
+
+    private static void prepare(String... args) {
         RoleLogging.installFor(args);
         Ed25519Shortcut.install(new BouncyCastleEd25519());
         try {
@@ -37,15 +49,13 @@ public final class Holdpoint {
         } catch (IOException | GeneralSecurityException | Stalled e) {
             System.exit(explain(e, new PrintWriter(System.err, true, StandardCharsets.UTF_8)));
         }
-        System.exit(run(args));
     }
 
     /** Runs one command in this process and returns its exit code. */
     public static int run(String... args) {
         Optional<Callable<Integer>> literal = CheckCommand.literally(args)
                 .<Callable<Integer>>map(check -> check)
-                .or(() -> RunCommand.literally(args))
-                .or(() -> ProviderCacheCommand.literally(args));
+                .or(() -> ContainerCommands.literally(PodLayout.POD, args));
         return literal.isPresent() ? run(literal.get()) : parse(args);
     }
 

@@ -10,6 +10,7 @@ import dev.holdpoint.runner.transport.RunApiServer;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -36,7 +37,8 @@ final class RunCdsTraining {
     private boolean play(RunKind kind) throws IOException, InterruptedException {
         Path token = Files.writeString(root.resolve(kind.word() + "-token"), "token");
         RunRehearsal rehearsal = new RunRehearsal(root.resolve(kind.word()), nowhere);
-        try (RunApiServer server = new RunApiServer(0, Instant.now())) {
+        try (RunApiServer server =
+                new RunApiServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Instant.now())) {
             RunEndpoint desk = server.desk(
                     RunEndpoint.OPERATOR, InetAddress.getLoopbackAddress().getHostAddress());
             server.serve(any -> Optional.of(new RunApi.RunPod(kind, "n", "p", "u", "j", "c", 1)), new Play(rehearsal));

@@ -25,19 +25,19 @@ public final class HealthServer implements AutoCloseable {
             Thread.ofPlatform().name("probe-", 1).daemon().factory());
 
     /** For a role that is alive while it can answer at all. */
-    public HealthServer(int port, Supplier<String> notReady) {
-        this(port, notReady, () -> "");
+    public HealthServer(InetSocketAddress address, Supplier<String> notReady) {
+        this(address, notReady, () -> "");
     }
 
     /**
      * @param notReady why the role cannot work now, or an empty text when it can
      * @param notAlive why only a restart can help, or an empty text
      */
-    public HealthServer(int port, Supplier<String> notReady, Supplier<String> notAlive) {
+    public HealthServer(InetSocketAddress address, Supplier<String> notReady, Supplier<String> notAlive) {
         try {
-            server = HttpServer.create(new InetSocketAddress(port), 0);
+            server = HttpServer.create(address, 0);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot listen on port " + port + " for probes", e);
+            throw new UncheckedIOException("cannot listen on port " + address.getPort() + " for probes", e);
         }
         server.setExecutor(threads);
         server.createContext("/livez", exchange -> probe(exchange, notAlive.get(), "alive"));

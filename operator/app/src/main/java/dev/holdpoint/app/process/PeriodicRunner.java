@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeriodicRunner {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicRunner.class);
-    private static final int PROBES = 8080;
 
     /** These pods get five seconds to end. */
     public static final Duration GRACE = Duration.ofSeconds(4);
@@ -45,11 +44,11 @@ public final class PeriodicRunner {
      * @param metrics served at {@code /metrics}
      * @param eyes what one look is, through this client; see {@link #look}
      */
-    public void run(ProcessMetrics metrics, Function<KubernetesClient, BooleanSupplier> eyes)
+    public void run(PodLayout layout, ProcessMetrics metrics, Function<KubernetesClient, BooleanSupplier> eyes)
             throws InterruptedException {
         ServerLimits.set();
         try (EndSignal end = EndSignal.within(GRACE);
-                HealthServer health = new HealthServer(PROBES, this::trouble);
+                HealthServer health = new HealthServer(layout.socket(layout.probePort()), this::trouble);
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withHttpClientFactory(new PodHttpClients())
                         .withHttpClientBuilderConsumer(

@@ -2,6 +2,7 @@ package dev.holdpoint.app.roles;
 
 import dev.holdpoint.app.credentials.RoleCredentials;
 import dev.holdpoint.app.credentials.RoleFiles;
+import dev.holdpoint.app.process.PodLayout;
 import dev.holdpoint.attestor.AttestorWiring;
 import dev.holdpoint.attestor.RecoveryPointLookups;
 import dev.holdpoint.attestor.backend.BackendDependencies;
@@ -19,18 +20,18 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description = "The attestor: derives everything again, verifies votes, approves, records. Runs in the cluster.")
 public final class AttestorCommand extends RoleCommand {
-    public AttestorCommand() {
-        super(RunEndpoint.ATTESTOR);
+    public AttestorCommand(PodLayout layout) {
+        super(RunEndpoint.ATTESTOR, layout);
     }
 
     @Override
     RoleCredentials credentials(RoleFiles files) {
-        return RoleCredentials.ofAttestor(RoleFiles.GIT, files.decryption());
+        return RoleCredentials.ofAttestor(mounted(RoleFiles.GIT), files.decryption());
     }
 
     @Override
     Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials) {
-        SshSigner signer = files.signer(RoleFiles.KEY);
+        SshSigner signer = files.signer(mounted(RoleFiles.KEY));
         AttestorWiring attestor = new AttestorWiring(
                 parts,
                 repository -> adapters.ledger(repository, signer, serverTime()),
@@ -39,7 +40,8 @@ public final class AttestorCommand extends RoleCommand {
                 RecoveryPointLookups.inBackground(
                         () -> AwsRecoveryPoints.ofPod(System.getenv()),
                         parts.ports().steady()),
-                Optional.of(RoleCopyStores.dependencies(parts.client(), files, credentials, signer)),
+                Optional.of(RoleCopyStores.dependencies(
+                        parts.client(), files, mounted(RoleFiles.STATES), credentials, signer)),
                 Optional.of(new BackendDependencies(new RoleCopyStores(credentials, System.getenv()), signer)));
         return new Working(
                 Map.of("changes", attestor.reconciler()), attestor.desk(), attestor.watch(), attestor::pollSoon);

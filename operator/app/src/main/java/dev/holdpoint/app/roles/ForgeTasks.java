@@ -24,16 +24,22 @@ final class ForgeTasks implements AutoCloseable {
 
     /**
      * @param role operator or attestor
+     * @param address where webhooks are received
      * @param pollSoon run for each authentic webhook delivery
      */
-    ForgeTasks(String role, RoleDependencies parts, RoleCredentials credentials, Runnable pollSoon) {
+    ForgeTasks(
+            String role,
+            InetSocketAddress address,
+            RoleDependencies parts,
+            RoleCredentials credentials,
+            Runnable pollSoon) {
         List<Account> accounts = role.equals(RunEndpoint.OPERATOR)
                 ? List.of(Account.OPERATOR, Account.READER)
                 : List.of(Account.ATTESTOR);
         this.auditor = new ForgeAuditor(
                 parts.client(), parts.lister(), parts.ports(), accounts, new RoleAudits(credentials)::of);
         // The Service also sends deliveries to a standby. It accepts them, or the forge would count failures.
-        this.webhooks = new Webhooks(new InetSocketAddress(Webhooks.PORT), role, credentials::webhookSecret, () -> {
+        this.webhooks = new Webhooks(address, role, credentials::webhookSecret, () -> {
             if (leading) {
                 pollSoon.run();
             }

@@ -1,11 +1,11 @@
 package dev.holdpoint.app.roles;
 
-import dev.holdpoint.app.credentials.RoleFiles;
 import dev.holdpoint.app.credentials.SecretDecryption;
 import dev.holdpoint.controller.notifications.Notifier;
 import dev.holdpoint.forge.http.HttpNotificationSender;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.RoleDependencies;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -22,11 +22,11 @@ final class NotificationTask implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private Optional<Thread> thread = Optional.empty();
 
-    void start(RoleDependencies parts, Changes changes, SecretDecryption decryption) {
+    void start(RoleDependencies parts, Changes changes, Path secret, SecretDecryption decryption) {
         start(new Notifier(
                 parts,
                 changes,
-                new MountedNotificationSettings(RoleFiles.GIT, decryption),
+                new MountedNotificationSettings(secret, decryption),
                 new HttpNotificationSender(TIMEOUT, parts.ports().clock())));
     }
 

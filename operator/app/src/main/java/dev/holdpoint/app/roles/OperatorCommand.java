@@ -3,6 +3,7 @@ package dev.holdpoint.app.roles;
 import dev.holdpoint.app.credentials.ReaderRunApi;
 import dev.holdpoint.app.credentials.RoleCredentials;
 import dev.holdpoint.app.credentials.RoleFiles;
+import dev.holdpoint.app.process.PodLayout;
 import dev.holdpoint.controller.ControllerWiring;
 import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.ports.run.RunApi;
@@ -19,19 +20,19 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description = "The controller: makes branches, plans, previews and merges. Runs in the cluster.")
 public final class OperatorCommand extends RoleCommand {
-    public OperatorCommand() {
-        super(RunEndpoint.OPERATOR);
+    public OperatorCommand(PodLayout layout) {
+        super(RunEndpoint.OPERATOR, layout);
     }
 
     @Override
     RoleCredentials credentials(RoleFiles files) {
-        return RoleCredentials.ofOperator(RoleFiles.GIT, files.decryption());
+        return RoleCredentials.ofOperator(mounted(RoleFiles.GIT), files.decryption());
     }
 
     @Override
     Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials) {
-        ControllerWiring controller =
-                new ControllerWiring(parts, files.signer(RoleFiles.KEY), Installation.concurrentPlans(System.getenv()));
+        ControllerWiring controller = new ControllerWiring(
+                parts, files.signer(mounted(RoleFiles.KEY)), Installation.concurrentPlans(System.getenv()));
         RunApi desk = new PlanLogRunApi(
                 ReaderRunApi.of(controller, parts, credentials),
                 adapters.logs(),

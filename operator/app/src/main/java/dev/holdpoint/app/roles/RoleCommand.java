@@ -10,6 +10,7 @@ import dev.holdpoint.app.process.EndSignal;
 import dev.holdpoint.app.process.FatalErrorHandler;
 import dev.holdpoint.app.process.HealthServer;
 import dev.holdpoint.app.process.PodHttpClients;
+import dev.holdpoint.app.process.PodLayout;
 import dev.holdpoint.app.process.ServerLimits;
 import dev.holdpoint.app.process.SpareHeap;
 import dev.holdpoint.controller.check.StackChecker;
@@ -56,8 +57,6 @@ import org.slf4j.LoggerFactory;
 /** Starts a long-running role in the cluster: its probes, the API for its run pods, and, once it is elected, its reconcilers and its poller. */
 public abstract class RoleCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(RoleCommand.class);
-    private static final int PROBES = 8080;
-    private static final int DESK = 8443;
     private static final Duration FIRST_LIST = Duration.ofMinutes(10);
     private static final Duration LAST_RECONCILES = Duration.ofSeconds(3);
     private static final Duration LAST_POLL = Duration.ofSeconds(2);
@@ -70,13 +69,15 @@ public abstract class RoleCommand implements Callable<Integer> {
     public static final Duration GRACE = Duration.ofSeconds(8);
 
     private final String asker;
+    private final PodLayout layout;
     private final ApiServerTime time = new ApiServerTime(System::nanoTime);
 
     private final RoleHealth health = new RoleHealth(System::nanoTime);
 
     private final BatchThreads batches = new BatchThreads(new RunningTasks(System::nanoTime));
 
-    RoleCommand(String asker) {
+    RoleCommand(String asker, PodLayout layout) {
+        this.layout = layout;
         this.asker = asker;
     }
 
@@ -99,6 +100,11 @@ public abstract class RoleCommand implements Callable<Integer> {
         return time;
     }
 
+    /** The path of one of the {@link RoleFiles} in this container. */
+    Path mounted(Path file) {
+        return layout.at(file);
+    }
+
     abstract RoleCredentials credentials(RoleFiles files);
 
     abstract Working assemble(RoleDependencies parts, Adapters adapters, RoleFiles files, RoleCredentials credentials);
@@ -110,7 +116,8 @@ public abstract class RoleCommand implements Callable<Integer> {
         LeaderElection election = new LeaderElection(asker, podField("POD_NAME", "metadata.name"), System::nanoTime);
         RoleMetrics metrics = new RoleMetrics(asker);
         try (EndSignal end = EndSignal.within(GRACE);
-                HealthServer probes = new HealthServer(PROBES, health::notReady, health::notAlive);
+                HealthServer probes =
+                        new HealthServer(layout.socket(layout.probePort()), health::notReady, health::notAlive);
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withHttpClientFactory(new PodHttpClients())
                         .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("time", time)
@@ -137,12 +144,12 @@ public abstract class RoleCommand implements Callable<Integer> {
                 client,
                 Sha256.parse(installation.rosterPin()),
                 new Adapters.Git(credentials, Path.of(System.getProperty("java.io.tmpdir"), "git"), SNAPSHOT_LIFE),
-                files.cipher(RoleFiles.STATES, installation.statesKey()),
+                files.cipher(mounted(RoleFiles.STATES), installation.statesKey()),
                 PlanShare.of(Installation.stateStore(System.getenv())));
-        try (RunApiServer handover = new RunApiServer(DESK, Instant.now());
+        try (RunApiServer handover = new RunApiServer(layout.socket(layout.runApiPort()), Instant.now());
                 RoleInformers informers = new RoleInformers(client, asker)) {
             RunEndpoint desk = handover.desk(asker, podField("POD_IP", "status.podIP"));
-            ProviderCache cache = new CacheClient(CacheServer.PORT, credentials::downloads);
+            ProviderCache cache = new CacheClient(CacheServer.portBeside(layout.runApiPort()), credentials::downloads);
             OwnJobs own = new OwnJobs();
             RoleForges adapted = new RoleForges(credentials);
             PollPace pace = new PollPace(System.getenv(), adapted::isRateLimitLow, new SteadyClock());
@@ -154,7 +161,7 @@ public abstract class RoleCommand implements Callable<Integer> {
             Working working = assemble(parts, adapters, files, credentials);
             Changes changes = working.changes().changes();
             StackChecker checks = new StackChecker(
-                    parts, changes, cache, "//" + desk.address().getHost() + ":" + PROBES, Sleeper.REAL);
+                    parts, changes, cache, "//" + desk.address().getHost() + ":" + layout.probePort(), Sleeper.REAL);
             // It answers only the Jobs that this process started, and a standby starts none.
             handover.serve(
                     new KubePodProof(client, desk, own),
@@ -171,7 +178,8 @@ public abstract class RoleCommand implements Callable<Integer> {
             Thread memory = Thread.ofVirtual().name("memory").start(new SpareHeap());
             // Virtual threads are not preempted, and the proof of a long ledger would starve the others.
             Thread watch = Thread.ofPlatform().daemon().name("watch").unstarted(working.watch());
-            try (ForgeTasks forges = new ForgeTasks(asker, parts, credentials, delivered);
+            try (ForgeTasks forges =
+                            new ForgeTasks(asker, layout.socket(layout.webhookPort()), parts, credentials, delivered);
                     NotificationTask notifications = new NotificationTask()) {
                 health.started(() -> informers.disconnected(operator.getRuntimeInfo()), working.loops(batches));
                 LOG.info("role={} endpoint={} ready", asker, desk.address());
@@ -181,7 +189,7 @@ public abstract class RoleCommand implements Callable<Integer> {
                     forges.lead();
                     metrics.leading();
                     if (asker.equals(RunEndpoint.OPERATOR)) {
-                        notifications.start(parts, changes, files.decryption());
+                        notifications.start(parts, changes, mounted(RoleFiles.GIT), files.decryption());
                         Thread.ofPlatform().daemon().name("stack-checks").start(checks);
                         metrics.drift(() -> parts.lister().list(InfrastructureStack.class));
                         metrics.repositories(() -> parts.lister().list(ChangeRepository.class));

@@ -20,6 +20,7 @@ import dev.holdpoint.ports.copies.CopyStores;
 import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.ports.state.Cipher;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -40,14 +41,14 @@ final class RoleCopyStores implements CopyStores, BackendStores {
     }
 
     static CopyDependencies dependencies(
-            KubernetesClient client, RoleFiles files, RoleCredentials credentials, SshSigner signer) {
+            KubernetesClient client, RoleFiles files, Path states, RoleCredentials credentials, SshSigner signer) {
         String statesKey = Installation.of(System.getenv()).statesKey();
         return new CopyDependencies(
                 new RoleCopyStores(credentials, System.getenv()),
                 new KubeStoredStates(client),
                 // Listing and marking versions reads only their metadata.
                 new KubeStateVersions(client, Cipher.NONE),
-                new CopyArchive.Keys(files.cipher(RoleFiles.STATES, statesKey), signer));
+                new CopyArchive.Keys(files.cipher(states, statesKey), signer));
     }
 
     /** A replaced client is not closed: another thread may be using it, and it has no connection pool of its own. */

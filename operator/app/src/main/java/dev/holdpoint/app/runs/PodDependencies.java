@@ -46,7 +46,7 @@ public final class PodDependencies implements RunDependencies {
     @Override
     public RunClient line(RunPaths paths) {
         return PackageRunClient.around(
-                new ToolsCheck(new DnsHint(RunApiClient.of(environment)), environment), paths, environment);
+                new ToolsCheck(new DnsHint(RunApiClient.of(environment, paths)), environment), paths, environment);
     }
 
     /** Made at first use, and never closed: it lives as long as the pod. */
@@ -84,7 +84,7 @@ public final class PodDependencies implements RunDependencies {
                 client(),
                 Sha256.parse(value(Installation.ROSTER_PIN)),
                 git(
-                        new ReaderLogin(assignment.reader(), this::currentReader, System::nanoTime),
+                        new ReaderLogin(assignment.reader(), () -> currentReader(paths), System::nanoTime),
                         paths,
                         change[0],
                         change[1]),
@@ -103,8 +103,8 @@ public final class PodDependencies implements RunDependencies {
                 assignment);
     }
 
-    private Optional<GitLogin> currentReader() {
-        return RunApiClient.of(environment).assignment().flatMap(Assignment::reader);
+    private Optional<GitLogin> currentReader(RunPaths paths) {
+        return RunApiClient.of(environment, paths).assignment().flatMap(Assignment::reader);
     }
 
     /** Of all that agents push, a run sees its own change alone, in a volume of its own. */

@@ -46,7 +46,7 @@ public final class RunCommand implements Callable<Integer> {
      * The command as a run pod's Job writes it, word for word. Each container of a pod starts with it, and the parser
      * alone would take longer than the rest of the start; any other words go through the parser.
      */
-    public static Optional<RunCommand> literally(String... args) {
+    public static Optional<RunCommand> literally(Path root, String... args) {
         List<String> words = List.of(args);
         for (RunKind kind : RunKind.values()) {
             for (Container as : Container.values()) {
@@ -54,6 +54,7 @@ public final class RunCommand implements Callable<Integer> {
                     RunCommand command = new RunCommand(() -> new PodDependencies(System.getenv()));
                     command.kind = kind;
                     command.as = as;
+                    command.root = root;
                     return Optional.of(command);
                 }
             }

@@ -4,6 +4,7 @@ import dev.holdpoint.admission.canary.Canary;
 import dev.holdpoint.admission.policy.RuleTrouble;
 import dev.holdpoint.app.metrics.ProcessMetrics;
 import dev.holdpoint.app.process.PeriodicRunner;
+import dev.holdpoint.app.process.PodLayout;
 import dev.holdpoint.ports.run.Installation;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MultiGauge;
@@ -31,15 +32,21 @@ public final class CanaryCommand implements Callable<Integer> {
     /** After a look that failed or saw trouble: it may be an API server that starts again. */
     private static final Duration SOON = Duration.ofSeconds(5);
 
+    private final PodLayout layout;
+
     /** What was seen last. */
     private final AtomicReference<Observation> last = new AtomicReference<>(new Observation(List.of(), Instant.EPOCH));
 
     /** @param looked the epoch before the first look */
     public record Observation(List<RuleTrouble> troubles, Instant looked) {}
 
+    public CanaryCommand(PodLayout layout) {
+        this.layout = layout;
+    }
+
     @Override
     public Integer call() throws InterruptedException {
-        new PeriodicRunner("canary", EVERY, SOON).run(metrics(last::get), client -> {
+        new PeriodicRunner("canary", EVERY, SOON).run(layout, metrics(last::get), client -> {
             Canary canary = new Canary(
                     client,
                     Clock.systemUTC(),

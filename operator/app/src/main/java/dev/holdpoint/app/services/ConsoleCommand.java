@@ -21,6 +21,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.settings.TextEncoding;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +139,8 @@ public final class ConsoleCommand extends CliCommand {
             GitMirrors mirrors = new GitMirrors(view, git, clock, GIT_PATIENCE);
             // The pod stays ready through an outage of the API server, because its pages can say so.
             try (ConsoleServer server = new ConsoleServer(port, view, mirrors, login, clock);
-                    HealthServer probes = probePort == null ? null : new HealthServer(probePort, () -> "")) {
+                    HealthServer probes =
+                            probePort == null ? null : new HealthServer(new InetSocketAddress(probePort), () -> "")) {
                 terminal.say("The console is at " + (url == null ? "http://localhost:" + server.port() : url));
                 SpareHeap heap = new SpareHeap();
                 while (!end.await(Duration.ofMinutes(1))) {

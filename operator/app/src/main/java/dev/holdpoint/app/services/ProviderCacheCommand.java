@@ -2,6 +2,7 @@ package dev.holdpoint.app.services;
 
 import dev.holdpoint.app.process.EndSignal;
 import dev.holdpoint.app.process.FatalErrorHandler;
+import dev.holdpoint.app.process.PodLayout;
 import dev.holdpoint.app.process.ServerLimits;
 import dev.holdpoint.app.process.SpareHeap;
 import dev.holdpoint.app.roles.RoleCommand;
@@ -10,11 +11,8 @@ import dev.holdpoint.providercache.DownloadingCache;
 import dev.holdpoint.providercache.PackageServer;
 import dev.holdpoint.providercache.PackageStore;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 
@@ -23,11 +21,11 @@ public final class ProviderCacheCommand implements Callable<Integer> {
     /** The volume has 16 GiB: this, and two downloads in progress. */
     private static final long CAPACITY = 8L << 30;
 
+    private final PodLayout layout;
+
     /** Only the Deployments start it, so it has no options and is not in the list of commands. */
-    public static Optional<ProviderCacheCommand> literally(String... args) {
-        return List.of(args).equals(List.of("provider-cache"))
-                ? Optional.of(new ProviderCacheCommand())
-                : Optional.empty();
+    public ProviderCacheCommand(PodLayout layout) {
+        this.layout = layout;
     }
 
     @Override
@@ -38,8 +36,9 @@ public final class ProviderCacheCommand implements Callable<Integer> {
                 Path.of(System.getProperty("java.io.tmpdir"), "providers"), CAPACITY, Clock.systemUTC());
         try (EndSignal end = EndSignal.within(RoleCommand.GRACE);
                 DownloadingCache cache = new DownloadingCache(store, DownloadingCache.Limits.USUAL, Clock.systemUTC());
-                CacheServer role = new CacheServer(CacheServer.PORT, cache);
-                PackageServer pods = new PackageServer(new InetSocketAddress(PackageServer.PORT), store)) {
+                CacheServer role = new CacheServer(CacheServer.portBeside(layout.runApiPort()), cache);
+                PackageServer pods =
+                        new PackageServer(layout.socket(PackageServer.portBeside(layout.runApiPort())), store)) {
             LoggerFactory.getLogger(getClass()).info("provider-cache=ready role={} pods={}", role.port(), pods.port());
             Thread memory = Thread.ofVirtual().name("memory").start(new SpareHeap());
             end.await();

@@ -2,6 +2,7 @@ package dev.holdpoint.app.services;
 
 import dev.holdpoint.app.metrics.ProcessMetrics;
 import dev.holdpoint.app.process.PeriodicRunner;
+import dev.holdpoint.app.process.PodLayout;
 import dev.holdpoint.kubernetes.storage.StorageUsage;
 import dev.holdpoint.ports.run.Installation;
 import dev.holdpoint.retention.FinishedChanges;
@@ -44,13 +45,18 @@ public final class RetentionCommand implements Callable<Integer> {
      */
     public record Look(Instant at, Optional<StorageUsage> room, long deleted) {}
 
+    private final PodLayout layout;
     private final AtomicReference<Look> last = new AtomicReference<>(new Look(Instant.EPOCH, Optional.empty(), 0));
+
+    public RetentionCommand(PodLayout layout) {
+        this.layout = layout;
+    }
 
     @Override
     public Integer call() throws InterruptedException {
         long budget = Installation.stateStore(System.getenv());
         Optional<Duration> age = Installation.finishedChangeAge(System.getenv());
-        new PeriodicRunner("retention", EVERY, SOON).run(metrics(last::get), client -> {
+        new PeriodicRunner("retention", EVERY, SOON).run(layout, metrics(last::get), client -> {
             KubeRetention retention = new KubeRetention(client, Clock.systemUTC(), budget);
             Optional<FinishedChanges> finished = age.map(it -> new FinishedChanges(client, Clock.systemUTC(), it));
             return () -> look(retention, finished);

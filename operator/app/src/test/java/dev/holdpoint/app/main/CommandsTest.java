@@ -140,14 +140,14 @@ final class CommandsTest {
             for (String container :
                     List.of(RunPaths.COMPANION_CONTAINER, RunPaths.RENDER_CONTAINER, RunPaths.WRAPPER_CONTAINER)) {
                 String[] words = RunPaths.arguments(kind, container).toArray(String[]::new);
-                assertThat(RunCommand.literally(words))
+                assertThat(RunCommand.literally(Path.of("/"), words))
                         .as(List.of(words).toString())
                         .isPresent();
             }
         }
-        assertThat(RunCommand.literally("run", "plan", "--as", "wrapper", "--root"))
+        assertThat(RunCommand.literally(Path.of("/"), "run", "plan", "--as", "wrapper", "--root"))
                 .isEmpty();
-        assertThat(RunCommand.literally("run", "--help")).isEmpty();
+        assertThat(RunCommand.literally(Path.of("/"), "run", "--help")).isEmpty();
     }
 
     @Test

@@ -28,6 +28,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -116,7 +117,7 @@ class NamedMetricsTest {
     }
 
     private void scrape(Supplier<String> metrics) throws IOException, InterruptedException {
-        try (HealthServer server = new HealthServer(0, () -> "");
+        try (HealthServer server = new HealthServer(new InetSocketAddress(0), () -> "");
                 HttpClient http = HttpClient.newHttpClient()) {
             server.metrics(metrics);
             HttpResponse<String> response = http.send(

@@ -3,6 +3,7 @@ package dev.holdpoint.app.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,7 +16,7 @@ class HealthServerTest {
     void each_probe_fails_by_itself_and_says_why() throws IOException, InterruptedException {
         AtomicReference<String> notReady = new AtomicReference<>("starting");
         AtomicReference<String> notAlive = new AtomicReference<>("");
-        try (HealthServer server = new HealthServer(0, notReady::get, notAlive::get)) {
+        try (HealthServer server = new HealthServer(new InetSocketAddress(0), notReady::get, notAlive::get)) {
             assertThat(get(server, "/readyz")).isEqualTo("503 starting\n");
             assertThat(get(server, "/livez")).isEqualTo("200 alive\n");
 

@@ -3,6 +3,7 @@ package dev.holdpoint.app.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.admission.policy.RuleTrouble;
+import dev.holdpoint.app.process.PodLayout;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Where nobody watches metrics or events, the log says it all the same. */
 class CanaryAlarmTest {
-    private final CanaryCommand canary = new CanaryCommand();
+    private final CanaryCommand canary = new CanaryCommand(PodLayout.POD);
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
     private final PrintStream before = System.err;
 

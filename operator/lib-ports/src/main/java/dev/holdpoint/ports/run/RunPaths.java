@@ -146,6 +146,11 @@ public record RunPaths(Path root) {
         return at(TOOLS).resolve("bin");
     }
 
+    /** The run's token for the role's run API. */
+    public Path token() {
+        return at(TOKEN);
+    }
+
     /** The run's token for its cloud, which the kubelet replaces before it expires. */
     public Path cloudToken() {
         return at(CLOUD_FOLDER).resolve("token");

@@ -66,13 +66,13 @@ public final class RunApiClient implements RunClient {
      *
      * @throws Stalled if the environment is none of a run pod
      */
-    public static RunApiClient of(Map<String, String> environment) {
+    public static RunApiClient of(Map<String, String> environment, RunPaths paths) {
         String address = environment.getOrDefault(RunPaths.DESK, "");
         Optional<Sha256> pin = Sha256.tryParse(environment.get(RunPaths.DESK_PIN));
         if (!address.startsWith("https://") || pin.isEmpty()) {
             throw new Stalled("this is not a run pod: " + RunPaths.DESK + " and " + RunPaths.DESK_PIN + " are not set");
         }
-        return new RunApiClient(URI.create(address), pin.get(), Path.of(RunPaths.TOKEN));
+        return new RunApiClient(URI.create(address), pin.get(), paths.token());
     }
 
     private static SSLContext context(Sha256 pin) {

@@ -39,10 +39,10 @@ public final class RunApiServer implements AutoCloseable {
     /**
      * Takes the port; nothing is answered before {@link #serve}.
      *
-     * @param port 0 for any free one
+     * @param address with port 0 for any free one
      */
-    public RunApiServer(int port, Instant now) {
-        this(port, now, PATIENCE, TURN);
+    public RunApiServer(InetSocketAddress address, Instant now) {
+        this(address, now, PATIENCE, TURN);
     }
 
     /**
@@ -51,14 +51,14 @@ public final class RunApiServer implements AutoCloseable {
      * @param patience how long a run may take to hand its product over
      * @param turn how long it waits before, while others do
      */
-    RunApiServer(int port, Instant now, Duration patience, Duration turn) {
+    RunApiServer(InetSocketAddress address, Instant now, Duration patience, Duration turn) {
         this.patience = patience;
         this.room = new BodyLimiter(turn);
         key = EndpointKey.make(now);
         try {
-            server = HttpsServer.create(new InetSocketAddress(port), 0);
+            server = HttpsServer.create(address, 0);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot listen on port " + port + " for runs", e);
+            throw new UncheckedIOException("cannot listen on port " + address.getPort() + " for runs", e);
         }
         server.setHttpsConfigurator(new OnlyTls13(key.serverContext()));
         server.setExecutor(threads);

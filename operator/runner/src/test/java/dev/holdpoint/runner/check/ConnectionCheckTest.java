@@ -105,7 +105,8 @@ class ConnectionCheckTest {
     void a_forge_fails_by_its_port_or_by_its_certificate() throws InterruptedException {
         assertThat(result("forge")).startsWith("Failed").contains("cannot be reached", "runs.egress");
 
-        try (RunApiServer tls = new RunApiServer(0, Instant.now())) {
+        try (RunApiServer tls =
+                new RunApiServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Instant.now())) {
             tls.serve(token -> Optional.empty(), new MemoryRunApi(pod -> Optional.empty()));
             environment.put(StackCheck.GIT, tls.desk("operator", "127.0.0.1").address() + "/infra.git");
 

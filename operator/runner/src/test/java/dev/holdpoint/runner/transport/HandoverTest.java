@@ -13,6 +13,8 @@ import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.testing.InstantSleeper;
 import dev.holdpoint.testing.MemoryRunApi;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -60,7 +62,11 @@ class HandoverTest {
     }
 
     private void serve(Duration patience, Duration turn) throws IOException {
-        server = new RunApiServer(0, Instant.parse("2030-01-01T00:00:00Z"), patience, turn);
+        server = new RunApiServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                Instant.parse("2030-01-01T00:00:00Z"),
+                patience,
+                turn);
         desk = server.desk(RunEndpoint.OPERATOR, HOST);
         server.serve(this::prove, role);
         token = Files.writeString(folder.resolve("token"), "token-a\n");
