@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# What many idle changes cost, and how fast the roles start. Needs the cluster that `./holdpoint demo --estate=plain` leaves up: opens
+# What many idle changes cost, and how fast the roles start. Needs the cluster that `./holdpoint demo --containers --estate=plain` leaves up: opens
 # changes that are refused at once (their edit lies outside the stack), or ones that wait for people (each is planned, which
 # takes seconds), watches the roles, and takes the changes back again. For waiting ones it also compares the time to the first
 # review with that of a single change. The operator plans as many at a time as `holdpoint init` would choose for this machine,
@@ -18,7 +18,7 @@ esac
 plans="${3:-$(($(nproc) / 2 > 40 ? 40 : $(nproc) > 1 ? $(nproc) / 2 : 1))}"
 agents=holdpoint-agents
 export KUBECONFIG="$cluster/kubeconfigs/client-holdpoint-admin"
-[ -e "$KUBECONFIG" ] || { echo "no cluster is up; run ./holdpoint demo --estate=plain first" >&2; exit 2; }
+[ -e "$KUBECONFIG" ] && [ "$(cat "$cluster/provider")" != processes ] || { echo "no cluster with containers is up; run ./holdpoint demo --containers --estate=plain first" >&2; exit 2; }
 kubectl="$(ls -t "$cache"/tools/conda/kubernetes-client-*/bin/kubectl | head -1)"
 work="$(mktemp -d)"
 # Changes that wait end by their requester's word, the others can go at once.

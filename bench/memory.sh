@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Memory of all roles together: the six JVMs in holdpoint-system, with one replica each. Needs the cluster that `./holdpoint demo`
+# Memory of all roles together: the six JVMs in holdpoint-system, with one replica each. Needs the cluster that `./holdpoint demo --containers`
 # leaves up, and root. Run it some minutes after the demo, when the roles are idle.
 # usage: bench/memory.sh [CLUSTER]
 set -euo pipefail
@@ -11,7 +11,7 @@ pids=()
 for candidate in $(pgrep -f 'Holdpoint (operator|attestor|provider-cache|canary|retention)$' || true); do
   if grep -qF "$cluster/" "/proc/$candidate/mountinfo"; then pids+=("$candidate"); fi
 done
-[ "${#pids[@]}" = 6 ] || { echo "expected 6 JVMs in $cluster, found ${#pids[@]}; run ./holdpoint demo first" >&2; exit 2; }
+[ "${#pids[@]}" = 6 ] || { echo "expected 6 JVMs in $cluster, found ${#pids[@]}; run ./holdpoint demo --containers first" >&2; exit 2; }
 
 echo "load average $(cut -d' ' -f1-3 /proc/loadavg), $(nproc) processors"
 echo

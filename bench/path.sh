@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # From `kubectl create` to the plan's comment, and from the approval to the merge, beside Atlantis and the bare engine, in turn and on
-# the same root module. Needs curl, python3 and a running cluster: that of `./holdpoint demo --verbose`, or for `aws` that of
+# the same root module. Needs curl, python3 and a running cluster: that of `./holdpoint demo --containers --verbose`, or for `aws` that of
 # `./holdpoint dev up --empty`. The second measurement applies one terraform_data resource in each round.
 # usage: bench/path.sh [ROUNDS] [RESOURCES… | aws]
 #

@@ -36,7 +36,7 @@ EOF
 play_demo() {
   local held=true
   say "playing the demo first"
-  (run_devtools demo --name=full --estate=plain) || held=false
+  (run_devtools demo --containers --name=full --estate=plain) || held=false
   (run_devtools dev down --name=full)
   "$held" || { say "the demo failed; no test of its suite was run"; return 1; }
 }

@@ -1,7 +1,8 @@
-# Sourced by path.sh: live/staging of examples/shop, on the cluster that `./holdpoint demo --verbose` leaves up.
+# Sourced by path.sh: live/staging of examples/shop, on the cluster that `./holdpoint demo --containers --verbose` leaves up.
 cluster="$cache/clusters/demo"
-[ -e "$cluster/estate" ] || need "no cluster is up; run ./holdpoint demo --verbose first"
-[ "$(cat "$cluster/estate")" = example ] || need "the cluster has no Gitea; run ./holdpoint demo --estate=example --verbose first"
+[ -e "$cluster/estate" ] || need "no cluster is up; run ./holdpoint demo --containers --verbose first"
+[ "$(cat "$cluster/provider")" != processes ] || need "the cluster has no containers; run ./holdpoint demo --containers --verbose first"
+[ "$(cat "$cluster/estate")" = example ] || need "the cluster has no Gitea; run ./holdpoint demo --containers --estate=example --verbose first"
 admin="$cluster/kubeconfigs/client-holdpoint-admin"
 installer="$cluster/kubeconfigs/client-holdpoint-installer"
 repository=shop/infra

@@ -22,9 +22,15 @@ variable "host" {
   type = string
 }
 
+variable "port" {
+  type    = number
+  default = 5432
+}
+
 # The login is in PGUSER and PGPASSWORD.
 provider "postgresql" {
   host      = var.host
+  port      = var.port
   sslmode   = "disable"
   superuser = false
 }

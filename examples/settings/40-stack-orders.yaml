@@ -15,6 +15,7 @@ spec:
     caBundle: ${ca}
   variables:
     - {name: host, value: ${databaseHost}}
+    - {name: port, value: ${databasePort}}
   # Plans run before anyone approves, so their login can only read the server's catalog.
   secrets:
     planEnv:

@@ -1,5 +1,6 @@
 package dev.holdpoint.devtools.aws;
 
+import dev.holdpoint.devtools.cluster.UserEnvironment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ public final class AwsPackage {
 
     /** The newest one in the usual places of the engines, their CLI configuration's mirror, and below {@code /opt}. */
     public static Optional<ProviderPackage> find() {
-        return mirrors(System.getenv(), Path.of(System.getProperty("user.home"))).stream()
+        return mirrors(UserEnvironment.variables(), UserEnvironment.home()).stream()
                 .flatMap(AwsPackage::packages)
                 .max(Comparator.comparing(ProviderPackage::version, AwsPackage::compare));
     }

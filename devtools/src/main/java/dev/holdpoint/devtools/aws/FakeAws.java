@@ -1,6 +1,7 @@
 package dev.holdpoint.devtools.aws;
 
 import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.LocalCluster;
 import dev.holdpoint.devtools.cluster.Progress;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.TreeMap;
 
 /** The real AWS provider of this machine, and a fake AWS for it to talk to. */
 public record FakeAws(ProviderPackage provider, Moto moto) {
-    /** Where it answers. */
+    /** Its usual port. */
     public static final int PORT = 5000;
 
     /** Whether this machine can play AWS. */
@@ -30,14 +31,14 @@ public record FakeAws(ProviderPackage provider, Moto moto) {
                 .orElseGet(() -> new Search.Missing(Moto.missing()));
     }
 
-    /** @param address of this machine, as pods reach it */
-    public static String endpoint(String address) {
-        return "http://" + address + ":" + PORT;
+    /** Its URL, as the pods of this cluster reach it. */
+    public static String endpoint(LocalCluster cluster) {
+        return "http://" + cluster.nodeAddress() + ":" + cluster.port(PORT);
     }
 
     /** What a client on this machine needs to talk to it. */
-    public static Map<String, String> environment(String address) {
-        return environmentAt(endpoint(address));
+    public static Map<String, String> environment(LocalCluster cluster) {
+        return environmentAt(endpoint(cluster));
     }
 
     /** The same for an endpoint. */

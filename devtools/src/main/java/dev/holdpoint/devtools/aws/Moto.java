@@ -57,7 +57,10 @@ public record Moto(Path folder) {
     }
 
     private static boolean fetch(Path folder) {
-        return Command.of("python3", "-m", "venv", folder.toString()).attempt().ok()
+        return Command.of("python3", "-m", "venv", folder.toString())
+                        .withUserEnvironment()
+                        .attempt()
+                        .ok()
                 && Command.of(
                                 folder.resolve("bin/python").toString(),
                                 "-m",
@@ -66,6 +69,8 @@ public record Moto(Path folder) {
                                 "--quiet",
                                 "--disable-pip-version-check",
                                 "moto[server]==" + VERSION)
+                        .withUserEnvironment()
+                        .with("PIP_NO_CACHE_DIR", "1")
                         .within(FETCHED_WITHIN)
                         .attempt()
                         .ok();

@@ -110,6 +110,11 @@ public final class Authority {
         return issue(file, keyPair(), name(who.user(), who.groups()), SERVER_LIFE, hosts);
     }
 
+    /** The same with an RSA key, for a node that signs in with fabric8. */
+    KeyAndCertificate node(String file, ClientIdentity who) {
+        return issue(file, rsaKeyPair(), name(who.user(), who.groups()), SERVER_LIFE, List.of());
+    }
+
     /** A P-256 key pair for service account tokens, as two PEM files {@code name.key} and {@code name.pub}. */
     KeyFiles signingKey(String name) {
         KeyFiles files = new KeyFiles(folder.resolve(name + ".key"), folder.resolve(name + ".pub"));

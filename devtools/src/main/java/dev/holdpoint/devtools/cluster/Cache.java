@@ -18,7 +18,7 @@ public record Cache(Path root) {
     }
 
     public static Cache ofThisMachine() {
-        return from(System.getenv(), System.getProperty("user.home"));
+        return from(System.getenv(), UserEnvironment.home().toString());
     }
 
     /** A folder below the root, made when it is not there. */

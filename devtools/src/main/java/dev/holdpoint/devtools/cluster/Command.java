@@ -52,6 +52,11 @@ public record Command(List<String> words, Path folder, Map<String, String> envir
         return new Command(words, folder, more, limit);
     }
 
+    /** For a download, which needs the user's proxy and mirrors. Variables that are set on this command win. */
+    public Command withUserEnvironment() {
+        return new Command(words, folder, UserEnvironment.variables(), limit).with(environment);
+    }
+
     public Command within(Duration limit) {
         return new Command(words, folder, environment, limit);
     }

@@ -28,6 +28,11 @@ public final class Conda {
     }
 
     /** The first conda client on the PATH; empty when there is none, or when {@code HOLDPOINT_TOOLS=go}. */
+    public static Optional<Conda> find() {
+        return find(UserEnvironment.variables());
+    }
+
+    /** The same for another environment than the user's. */
     public static Optional<Conda> find(Map<String, String> environment) {
         String source = environment.getOrDefault("HOLDPOINT_TOOLS", "");
         if (source.equals("go")) {
@@ -125,6 +130,7 @@ public final class Conda {
         Command.Result result;
         try (CondaHome home = CondaHome.linkedTo(userHome)) {
             result = Command.of(words)
+                    .withUserEnvironment()
                     .with(home.variables(cache))
                     .within(INSTALL_LIMIT)
                     .attempt();

@@ -26,11 +26,13 @@ public final class ContainerEngine {
     /** Ends with a privileged run, because {@code docker info} also answers where privileged containers are forbidden. */
     public static Optional<String> trouble(String docker, String image) {
         Command.Result engine = Command.of(docker, "info", "--format", "{{.OperatingSystem}} {{.SecurityOptions}}")
+                .withUserEnvironment()
                 .attempt();
         if (engine.exit() == 127) {
             return Optional.of("there is no `docker` on the PATH");
         }
         Command.Result bridge = Command.of(docker, "network", "inspect", "--format", "{{json .IPAM.Config}}", "bridge")
+                .withUserEnvironment()
                 .attempt();
         if (!bridge.ok()) {
             return Optional.of("Docker does not answer: " + lastLine(bridge.output()));
@@ -46,6 +48,7 @@ public final class ContainerEngine {
         }
         Command.Result run = Command.of(docker, "run", "--rm", "--privileged", "--entrypoint", "/bin/true", image)
                 .within(FIRST_RUN)
+                .withUserEnvironment()
                 .attempt();
         return run.ok()
                 ? Optional.empty()

@@ -6,11 +6,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
  */
 public final class Daemons {
     private static final String MARK = "HOLDPOINT_CLUSTER_STATE";
+    private static final String TEMPORARY = "temporary-folder";
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final Path state;
@@ -57,6 +60,50 @@ public final class Daemons {
         }
     }
 
+    /** Starts a main class of this program in a JVM of its own. */
+    public long startJava(String name, int heapMegabytes, Class<?> main, String... arguments) {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx" + heapMegabytes + "m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Duser.home=" + System.getProperty("user.home"),
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName()));
+        words.addAll(List.of(arguments));
+        return start(name, words, Map.of());
+    }
+
+    /** A private folder with a short path outside the cache. It lasts until {@link #removeTemporaryFolder}. */
+    public Path temporaryFolder() {
+        return recordedTemporaryFolder().filter(Files::isDirectory).orElseGet(() -> {
+            Path folder =
+                    Path.of("/tmp", "holdpoint-" + UUID.randomUUID().toString().substring(0, 8));
+            try {
+                Files.createDirectory(
+                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot create " + folder, e);
+            }
+            TextFile.write(state.resolve(TEMPORARY), folder.toString());
+            return folder;
+        });
+    }
+
+    private Optional<Path> recordedTemporaryFolder() {
+        return TextFile.readIfThere(state.resolve(TEMPORARY)).map(Path::of);
+    }
+
+    /** First kills the processes whose TMPDIR is in it. That finds an engine too, whose environment has no other mark. */
+    void removeTemporaryFolder() {
+        recordedTemporaryFolder().ifPresent(folder -> {
+            ProcFs.killAll(() -> ProcFs.withEnvironment(entry -> entry.startsWith("TMPDIR=" + folder + "/")));
+            FileTree.delete(folder);
+            FileTree.delete(state.resolve(TEMPORARY));
+        });
+    }
+
     /** The pid when the process that we started under this name still lives. */
     public Optional<Long> alive(String name) {
         try {
@@ -83,9 +130,8 @@ public final class Daemons {
 
     /** Ends, by environment mark, what is ours and in no file: shims, and starts that were interrupted. */
     void stopStrays() {
-        ProcFs.withEnvironment(MARK + "=" + state).stream()
-                .filter(pid -> pid != ProcessHandle.current().pid())
-                .forEach(pid -> end(pid, Duration.ZERO));
+        ProcFs.killAll(() -> ProcFs.withEnvironment(MARK + "=" + state));
+        removeTemporaryFolder();
     }
 
     /** Names of all that was started and not stopped. */

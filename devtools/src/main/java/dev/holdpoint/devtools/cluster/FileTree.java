@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /** Removing folders; never follows a link. */
 public final class FileTree {
@@ -22,6 +23,16 @@ public final class FileTree {
         }
         try {
             Files.walkFileTree(root, new SimpleFileVisitor<>() {
+                /** Only root can empty a read-only folder. */
+                @Override
+                public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
+                        throws IOException {
+                    if (!Files.isWritable(folder) && Files.exists(folder)) {
+                        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+                    }
+                    return FileVisitResult.CONTINUE;
+                }
+
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                     Files.deleteIfExists(file);

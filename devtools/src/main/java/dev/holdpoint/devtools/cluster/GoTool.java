@@ -28,9 +28,9 @@ public enum GoTool {
     /** An S3 store with object lock, from conda-forge only. */
     MINIO("minio", "", "");
 
-    /** The programs of a native cluster. */
+    /** The programs of every native cluster. A node with containers also needs the kubelet. */
     public static final Set<GoTool> OF_A_CLUSTER =
-            Set.of(ETCD, KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER, KUBELET, KUBECTL);
+            Set.of(ETCD, KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER, KUBECTL);
 
     private final String program;
     private final String module;

@@ -108,7 +108,7 @@ final class GoToolchain {
 
     /** The first of {@code GOPROXY}, as Go reads it; {@code direct} and {@code off} are no address. */
     private static String proxy() {
-        return Optional.ofNullable(System.getenv("GOPROXY"))
+        return Optional.ofNullable(UserEnvironment.variables().get("GOPROXY"))
                 .map(list -> list.split("[,|]")[0])
                 .filter(first -> first.startsWith("http"))
                 .map(first -> first.replaceFirst("/+$", ""))

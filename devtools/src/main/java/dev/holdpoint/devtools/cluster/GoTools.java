@@ -25,7 +25,7 @@ public final class GoTools {
 
     /** @param projectRoot the folder that holds {@code devtools/tools} */
     public GoTools(Path projectRoot, Cache cache, Progress progress) {
-        this(projectRoot, cache, progress, Optional.empty(), Conda.find(System.getenv()));
+        this(projectRoot, cache, progress, Optional.empty(), Conda.find());
     }
 
     /** @param controlPlane a module of {@code devtools/tools} to build the control plane from, even where conda is present */
@@ -114,6 +114,7 @@ public final class GoTools {
                 // The compiler tidies up less often, until it takes this much.
                 .with("GOGC", "400")
                 .with("GOMEMLIMIT", "2GiB")
+                .withUserEnvironment()
                 .within(BUILD_LIMIT)
                 .run();
         try {

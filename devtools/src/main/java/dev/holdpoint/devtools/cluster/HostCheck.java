@@ -16,6 +16,8 @@ public final class HostCheck {
     /** A machine with 8 GB reports less than that. */
     private static final long MEMORY = 7 * GIB;
 
+    private static final long MEMORY_OF_PROCESSES = 4 * GIB;
+
     /** A plan pod and a render pod for each of two stacks. */
     private static final long WARM_POOL = 5 * GIB;
 
@@ -26,7 +28,7 @@ public final class HostCheck {
     /** @param ownNode true for the native cluster; false for k3s, whose container has its own network and control groups */
     public static List<String> missing(Host host, boolean ownNode) {
         List<String> missing = new ArrayList<>();
-        memory(host).ifPresent(missing::add);
+        memory(host, MEMORY).ifPresent(missing::add);
         missing.addAll(ports(host, ownNode));
         if (ownNode) {
             addresses(host).ifPresent(missing::add);
@@ -35,19 +37,25 @@ public final class HostCheck {
         return missing;
     }
 
+    /** A process node reserves no memory, and takes any free ports. */
+    public static List<String> missingForProcesses(Host host) {
+        return memory(host, MEMORY_OF_PROCESSES).stream().toList();
+    }
+
     /** Without that room, the waiting pods would keep an apply from being scheduled. */
     public static boolean hasRoomForWarmPool(Host host) {
         return host.memoryBytes() >= MEMORY + WARM_POOL;
     }
 
-    private static Optional<String> memory(Host host) {
+    private static Optional<String> memory(Host host, long needed) {
         return Optional.of(host.memoryBytes())
-                .filter(bytes -> bytes < MEMORY)
+                .filter(bytes -> bytes < needed)
                 .map(bytes -> String.format(
                         Locale.ROOT,
-                        "Memory: this machine has %.1f GiB, and the pods need %d GiB during an apply. Use a machine with 8 GB or more.",
+                        "Memory: this machine has %.1f GiB, and the cluster needs %d GiB during an apply. Use a machine with %d GB or more.",
                         (double) bytes / GIB,
-                        MEMORY / GIB));
+                        needed / GIB,
+                        needed / GIB + 1));
     }
 
     private static List<String> ports(Host host, boolean ownNode) {

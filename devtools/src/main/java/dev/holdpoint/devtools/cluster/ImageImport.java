@@ -56,6 +56,6 @@ record ImageImport(List<String> ctr) {
         List<String> all = new ArrayList<>(ctr);
         all.add("images");
         all.addAll(List.of(words));
-        return Command.of(all).within(LIMIT);
+        return Command.of(all).withUserEnvironment().within(LIMIT);
     }
 }

@@ -262,7 +262,7 @@ public final class K3sCluster implements LocalCluster {
         String[] all = new String[words.length + 1];
         all[0] = docker;
         System.arraycopy(words, 0, all, 1, words.length);
-        return Command.of(all).within(LIMIT);
+        return Command.of(all).withUserEnvironment().within(LIMIT);
     }
 
     /** A free port of this machine, chosen once. */

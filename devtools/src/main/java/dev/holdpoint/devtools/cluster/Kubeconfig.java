@@ -1,5 +1,9 @@
 package dev.holdpoint.devtools.cluster;
 
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -23,6 +27,14 @@ public final class Kubeconfig {
 
     public static Path write(Path file, URI api, Path authority, String token) {
         return write(file, api, authority, "token", "token: " + token);
+    }
+
+    /** A client with this file's identity. The caller closes it. */
+    public static KubernetesClient client(Path file) {
+        return new KubernetesClientBuilder()
+                .withHttpClientFactory(new JdkHttpClientFactory())
+                .withConfig(Config.fromKubeconfig(file.toFile()))
+                .build();
     }
 
     private static Path write(Path file, URI api, Path authority, String user, String credentials) {

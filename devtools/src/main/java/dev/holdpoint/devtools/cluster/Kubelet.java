@@ -1,11 +1,8 @@
 package dev.holdpoint.devtools.cluster;
 
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +19,7 @@ final class Kubelet {
     private static final String NAME = "kubelet";
     private static final Duration READY_LIMIT = Duration.ofSeconds(90);
 
+    private final NativeParts parts;
     private final Path state;
     private final Site site;
     private final Authority authority;
@@ -29,6 +27,7 @@ final class Kubelet {
     private final GoTools tools;
 
     Kubelet(NativeParts parts) {
+        this.parts = parts;
         this.state = parts.state();
         this.site = parts.site();
         this.authority = parts.authority();
@@ -40,19 +39,13 @@ final class Kubelet {
         if (daemons.alive(NAME).isPresent()) {
             return;
         }
-        ClientIdentity node = ClientIdentity.of("system:node:" + site.nodeName(), "system:nodes");
-        Path kubeconfig = Kubeconfig.write(
-                state.resolve("kubeconfigs/kubelet"),
-                site.api(),
-                authority.certificateFile(),
-                node.user(),
-                authority.component("kubelet-client", node, List.of()));
+
         daemons.start(
                 NAME,
                 List.of(
                         tools.binary(GoTool.KUBELET).toString(),
                         "--config=" + TextFile.write(state.resolve("kubelet.yaml"), configuration(containerdSocket)),
-                        "--kubeconfig=" + kubeconfig,
+                        "--kubeconfig=" + parts.nodeKubeconfig(),
                         "--hostname-override=" + site.nodeName(),
                         "--node-ip=" + site.nodeAddress(),
                         "--root-dir=" + state.resolve("kubelet")),
@@ -60,10 +53,7 @@ final class Kubelet {
     }
 
     void awaitReady(Path adminKubeconfig) {
-        try (KubernetesClient client = new KubernetesClientBuilder()
-                .withHttpClientFactory(new JdkHttpClientFactory())
-                .withConfig(Config.fromKubeconfig(adminKubeconfig.toFile()))
-                .build()) {
+        try (KubernetesClient client = Kubeconfig.client(adminKubeconfig)) {
             Wait.until("the node " + site.nodeName() + " is Ready", READY_LIMIT, () -> {
                 if (daemons.alive(NAME).isEmpty()) {
                     throw new ClusterTrouble(

@@ -11,7 +11,7 @@ import java.nio.file.Path;
  * {@link #down}.
  */
 public interface LocalCluster {
-    /** {@code native} or {@code k3s}. */
+    /** {@code native}, {@code processes} or {@code k3s}. */
     String provider();
 
     /**
@@ -48,6 +48,11 @@ public interface LocalCluster {
 
     /** The address of this machine at which pods reach a server that the tests run here. */
     String nodeAddress();
+
+    /** The port at {@link #nodeAddress} of a server that usually has this one of the {@link NodePorts}. */
+    default int port(int usual) {
+        return usual;
+    }
 
     /** Signs clients of this cluster, and servers beside it such as Git, whose clients trust its certificate. On k3s, another CA signs the API server. */
     Authority authority();

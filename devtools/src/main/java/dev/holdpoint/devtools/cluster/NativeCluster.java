@@ -1,6 +1,5 @@
 package dev.holdpoint.devtools.cluster;
 
-import dev.holdpoint.devtools.image.PauseImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -14,11 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The cluster as processes of this machine: a control plane (see {@link GoTools}) and, with root, a kubelet and a
- * containerd. All state lies in one folder of the cache; see {@link Site} for addresses.
+ * The cluster as processes of this machine: a control plane (see {@link GoTools}) and at most one {@link ClusterNode}.
+ * All its state is in one folder of the cache; see {@link Site} for addresses.
  */
 public final class NativeCluster implements LocalCluster {
-    private final Cache cache;
     private final Path state;
     private final Progress progress;
     private final Pods pods;
@@ -27,12 +25,8 @@ public final class NativeCluster implements LocalCluster {
     private final Daemons daemons;
     private final GoTools tools;
     private final ControlPlane controlPlane;
-    private final Kubelet kubelet;
-    private final NodeNetwork network;
-    private final NodeCgroups cgroups;
-    private final Sysctls sysctls;
-    private final Containerd containerd;
-    private final KubeRouter kubeRouter;
+    private final ContainerNode containers;
+    private final ProcessNode processes;
 
     /**
      * What a cluster is made from.
@@ -54,6 +48,12 @@ public final class NativeCluster implements LocalCluster {
         public static Options of(Path projectRoot, Cache cache, String name, Progress progress) {
             return new Options(
                     projectRoot, cache, name, progress, Optional.empty(), NodeRequirements.probe(), Optional.empty());
+        }
+
+        /** With a process node, which needs no privilege. */
+        public static Options withProcessNode(Path projectRoot, Cache cache, String name, Progress progress) {
+            Pods pods = ProcessNode.pods(cache.folder("clusters", name));
+            return new Options(projectRoot, cache, name, progress, Optional.empty(), pods, Optional.empty());
         }
 
         /** The API server alone. */
@@ -81,28 +81,31 @@ public final class NativeCluster implements LocalCluster {
     public record ServerFiles(Path admission, Path authorization) {}
 
     public NativeCluster(Options options) {
-        this.cache = options.cache();
         this.state = options.cache().folder("clusters", options.name());
         this.progress = options.progress();
         this.pods = options.pods();
-        this.site = Site.of(state, NodeRequirements.isRoot());
+        this.site = Site.of(state, pods instanceof Pods.Run);
         this.authority = new Authority(state.resolve("pki"));
         this.daemons = new Daemons(state);
-        this.tools = new GoTools(
-                options.projectRoot(), options.cache(), progress, options.controlPlane(), Conda.find(System.getenv()));
+        this.tools =
+                new GoTools(options.projectRoot(), options.cache(), progress, options.controlPlane(), Conda.find());
         NativeParts parts = new NativeParts(state, site, authority, daemons, tools);
         this.controlPlane = new ControlPlane(parts, authority, options.files());
-        this.kubelet = new Kubelet(parts);
-        this.kubeRouter = new KubeRouter(parts);
-        this.network = new NodeNetwork(state, site);
-        this.cgroups = new NodeCgroups(site);
-        this.sysctls = new Sysctls();
-        this.containerd = new Containerd(state.resolve("containerd"), parts, network);
+        this.containers = new ContainerNode(parts, options.cache());
+        this.processes = new ProcessNode(parts);
+    }
+
+    private Optional<ClusterNode> node() {
+        return switch (pods) {
+            case Pods.Run() -> Optional.of(containers);
+            case Pods.AsProcesses unused -> Optional.of(processes);
+            case Pods.DoNotRun unused -> Optional.empty();
+        };
     }
 
     @Override
     public String provider() {
-        return "native";
+        return pods instanceof Pods.AsProcesses ? "processes" : "native";
     }
 
     @Override
@@ -117,16 +120,19 @@ public final class NativeCluster implements LocalCluster {
                 progress.say("cleaning up after an interrupted run");
                 stopAll();
             }
-            if (site.onOwnAddress()) {
-                network.addAddress();
+            if (site.onOwnAddress() != pods instanceof Pods.Run) {
+                throw new ClusterTrouble(
+                        "the cluster in " + state + " was started " + (site.onOwnAddress() ? "with" : "without")
+                                + " containers",
+                        "Stop it first: ./holdpoint dev down --name=" + state.getFileName());
             }
             GoTool.OF_A_CLUSTER.forEach(tools::binary);
+            Runnable start = () -> Beside.run(() -> installation.surround(this), controlPlane::start);
             switch (pods) {
-                case Pods.Run() -> startWithNode(installation);
+                case Pods.Run() -> startWithNode(containers, start, installation);
+                case Pods.AsProcesses unused -> startWithNode(processes, start, installation);
                 case Pods.DoNotRun(String reason) -> {
-                    progress.step(
-                            "starting the control plane",
-                            () -> Beside.run(() -> installation.surround(this), controlPlane::start));
+                    progress.step("starting the control plane", start);
                     progress.say("no pods here: " + reason);
                     installation.prepare(this);
                 }
@@ -134,40 +140,17 @@ public final class NativeCluster implements LocalCluster {
         });
     }
 
-    private void startWithNode(ClusterInstallation installation) {
-        NodeRequirements.install(progress);
-        progress.say("the kubelet writes the kernel settings " + Sysctls.names()
-                + " and files in /var/lib/kubelet; `dev down` puts the settings back");
-        progress.step(
-                "starting the control plane",
-                () -> Beside.run(
-                        this::startContainerd,
-                        () -> Beside.run(() -> installation.surround(this), controlPlane::start)));
+    private void startWithNode(ClusterNode node, Runnable startControlPlane, ClusterInstallation installation) {
+        node.install(progress);
+        progress.step("starting the control plane", () -> Beside.run(() -> node.prepare(progress), startControlPlane));
         Beside.run(
                 () -> installation.prepare(this),
-                () -> progress.step("starting the node", () -> {
-                    kubelet.start(containerd.socket());
-                    kubelet.awaitReady(adminKubeconfig());
-                }));
-    }
-
-    /** Needs no API server. */
-    private void startContainerd() {
-        sysctls.remember();
-        containerd.makeRunFolder();
-        cgroups.make(progress);
-        network.configurePods(progress);
-        containerd.start();
-        if (!containerd.has(Containerd.PAUSE_IMAGE)) {
-            Path pause = new PauseImage(cache).tar();
-            containerd.tag(containerd.importImage(pause, PauseImage.NAME), Containerd.PAUSE_IMAGE);
-        }
+                () -> progress.step("starting the node", () -> node.start(adminKubeconfig())));
     }
 
     /** Lasts until {@link #down}, which removes the firewall rules. */
     public void enforceNetworkPolicies() {
-        NodeRequirements.installIpset(progress);
-        progress.step("starting kube-router", () -> kubeRouter.start(adminKubeconfig()));
+        containers.enforceNetworkPolicies(adminKubeconfig(), progress);
     }
 
     @Override
@@ -181,22 +164,14 @@ public final class NativeCluster implements LocalCluster {
         Daemons guests = new Daemons(state.resolve("guests"));
         guests.names().forEach(guest -> guests.stop(guest, Duration.ZERO));
         guests.stopStrays();
-        kubelet.stop();
-        if (site.onOwnAddress()) {
-            containerd.stop();
-        }
-        kubelet.removeVolumes();
+        (site.onOwnAddress() ? containers : processes).stop();
         controlPlane.stop();
         daemons.names().forEach(name -> daemons.stop(name, Duration.ofSeconds(5)));
         daemons.stopStrays();
         if (site.onOwnAddress()) {
-            kubeRouter.removeRules();
-            containerd.removeRunFolder();
-            cgroups.remove();
-            network.remove();
-            sysctls.restore();
+            containers.restoreMachine();
         }
-        Stream.of("etcd", "pod-logs", "kubeconfigs", "logs", "guests")
+        Stream.of("etcd", "pod-logs", "kubeconfigs", "logs", "guests", "ports")
                 .map(state::resolve)
                 .forEach(FileTree::delete);
         FileTree.delete(state.resolve("site"));
@@ -207,9 +182,9 @@ public final class NativeCluster implements LocalCluster {
         List<ClusterStatus.Part> parts = daemons.names().stream()
                 .map(name -> new ClusterStatus.Part(name, daemons.alive(name).orElse(0L)))
                 .toList();
-        boolean nodeComplete = pods instanceof Pods.DoNotRun
-                || Stream.of("kubelet", "containerd")
-                        .allMatch(name -> daemons.alive(name).isPresent());
+        boolean nodeComplete = node().stream()
+                .flatMap(node -> node.daemons().stream())
+                .allMatch(name -> daemons.alive(name).isPresent());
         boolean running = nodeComplete
                 && !parts.isEmpty()
                 && parts.stream().allMatch(ClusterStatus.Part::alive)
@@ -259,6 +234,11 @@ public final class NativeCluster implements LocalCluster {
     }
 
     @Override
+    public int port(int usual) {
+        return site.onOwnAddress() ? usual : new LoopbackPorts(state.resolve("ports")).of(usual);
+    }
+
+    @Override
     public Authority authority() {
         return authority;
     }
@@ -266,7 +246,10 @@ public final class NativeCluster implements LocalCluster {
     @Override
     public String importImage(Path tar, String name) {
         return switch (pods) {
-            case Pods.Run() -> containerd.importImage(tar, name);
+            case Pods.Run() -> containers.importImage(tar, name);
+            case Pods.AsProcesses unused ->
+                throw new ClusterTrouble(
+                        "a process node cannot run the image " + name, "Use a cluster with containers.");
             case Pods.DoNotRun(String reason) ->
                 throw new ClusterTrouble("no image can be imported, since no pods run here: " + reason, reason);
         };

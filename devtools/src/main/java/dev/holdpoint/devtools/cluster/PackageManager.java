@@ -34,11 +34,12 @@ public enum PackageManager {
         String names = String.join(" ", packages);
         progress.step("installing system packages that " + user + " needs: " + program + " install " + names, () -> {
             if (this == APT) {
-                Command.of(program, "update", "-q").attempt();
+                Command.of(program, "update", "-q").withUserEnvironment().attempt();
             }
             List<String> words = new ArrayList<>(List.of(program, "install", "-y", "-q", onlyRequired));
             words.addAll(packages);
             Command.of(words)
+                    .withUserEnvironment()
                     .with("DEBIAN_FRONTEND", "noninteractive")
                     .within(Duration.ofMinutes(10))
                     .run();

@@ -5,9 +5,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What Linux says about processes and mounts (proc(5)). */
@@ -21,13 +26,18 @@ public final class ProcFs {
      * thread left. After a kill the first thread may be a zombie while others still hold the process's ports.
      */
     public static Optional<Long> startTime(long pid) {
+        return stat(pid).map(fields -> Long.parseLong(fields[19]));
+    }
+
+    /** The fields of a live process, from the third on. */
+    private static Optional<String[]> stat(long pid) {
         try {
             String stat = Files.readString(PROC.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1);
             // The second field is the program's name in brackets and may itself hold blanks and brackets.
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
             boolean ended = fields[0].equals("X") || (fields[0].equals("Z") && !hasOtherThreads(pid));
-            return ended ? Optional.empty() : Optional.of(Long.parseLong(fields[19]));
-        } catch (IOException e) {
+            return ended ? Optional.empty() : Optional.of(fields);
+        } catch (IOException | UncheckedIOException e) {
             return Optional.empty();
         }
     }
@@ -40,11 +50,42 @@ public final class ProcFs {
 
     /** Pids of processes that were started with this {@code NAME=value} in their environment. */
     public static List<Long> withEnvironment(String entry) {
+        return withEnvironment(entry::equals);
+    }
+
+    static List<Long> withEnvironment(Predicate<String> entry) {
+        return matching(pid -> environment(pid).anyMatch(entry));
+    }
+
+    /** Pids of the live processes in the session that this process started. */
+    public static List<Long> inSession(long leader) {
+        return matching(pid ->
+                stat(pid).filter(fields -> Long.parseLong(fields[3]) == leader).isPresent());
+    }
+
+    /** Kills these processes but the caller. It lists them again until none is left, because one may fork meanwhile. */
+    public static void killAll(Supplier<List<Long>> pids) {
+        Set<Long> killed = new HashSet<>();
+        Wait.until("the killed processes have ended", Duration.ofSeconds(20), () -> {
+            for (long pid : pids.get()) {
+                if (pid != ProcessHandle.current().pid()) {
+                    killed.add(pid);
+                    ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
+                }
+            }
+            killed.removeIf(pid -> startTime(pid).isEmpty());
+            return killed.isEmpty()
+                    && pids.get().stream()
+                            .allMatch(pid -> pid == ProcessHandle.current().pid());
+        });
+    }
+
+    private static List<Long> matching(Predicate<Long> wanted) {
         try (Stream<Path> entries = Files.list(PROC)) {
             return entries.map(path -> path.getFileName().toString())
                     .filter(name -> name.chars().allMatch(Character::isDigit))
                     .map(Long::parseLong)
-                    .filter(pid -> environment(pid).anyMatch(entry::equals))
+                    .filter(wanted)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

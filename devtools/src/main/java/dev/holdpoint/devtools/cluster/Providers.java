@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses who provides the cluster: who provides it already, else whom the person named, else the native one where it
- * runs pods, which is what the tests run on; else k3s where privileged containers run.
+ * runs pods, which is what the tests run on; else k3s where privileged containers run. The process node
+ * must be named.
  */
 public final class Providers {
     private final Path projectRoot;
@@ -23,7 +24,8 @@ public final class Providers {
     /** What a person may ask for; the words are those of the command line. */
     public enum Choice {
         K3S("k3s"),
-        NATIVE("native");
+        NATIVE("native"),
+        PROCESSES("processes");
 
         private final String word;
 
@@ -49,7 +51,7 @@ public final class Providers {
         if (now.isPresent() && wanted != null && wanted != now.get()) {
             throw new ClusterTrouble(
                     "the cluster " + name + " is provided by " + now.get() + ", not by " + wanted,
-                    "Stop it first: ./holdpoint dev down.");
+                    "Stop it first: ./holdpoint dev down --name=" + name);
         }
         Choice choice = now.orElseGet(() -> choose(wanted));
         TextFile.write(record(name), choice.toString());
@@ -76,7 +78,21 @@ public final class Providers {
         FileTree.delete(record(name));
     }
 
+    /** @throws ClusterTrouble if no provider can run containers here */
+    public Choice withContainers() {
+        Choice choice = choose(null);
+        if (choice == Choice.NATIVE && NodeRequirements.probe() instanceof Pods.DoNotRun(String reason)) {
+            throw new ClusterTrouble(
+                    "no containers can run here: " + reason,
+                    "Run it as root or as a user of Docker Engine, or leave out --containers.");
+        }
+        return choice;
+    }
+
     private Choice choose(Choice wanted) {
+        if (wanted == Choice.PROCESSES) {
+            return wanted;
+        }
         boolean nativePods = NodeRequirements.probe() instanceof Pods.Run;
         if (wanted == Choice.NATIVE || (wanted == null && nativePods)) {
             return Choice.NATIVE;
@@ -96,15 +112,19 @@ public final class Providers {
     private LocalCluster made(String name, Choice choice) {
         return switch (choice) {
             case K3S -> new K3sCluster(cache, name, progress, "docker");
+            case PROCESSES ->
+                new NativeCluster(NativeCluster.Options.withProcessNode(projectRoot, cache, name, progress));
             case NATIVE -> new NativeCluster(NativeCluster.Options.of(projectRoot, cache, name, progress));
         };
     }
 
-    /** Clusters that were started before this was recorded are native. */
-    private Optional<Choice> recorded(String name) {
+    /** The provider of a cluster that has not been stopped. Clusters that were started before this was recorded are native. */
+    public Optional<Choice> recorded(String name) {
         Path pids = cache.folder("clusters", name).resolve("pids");
         return TextFile.readIfThere(record(name))
-                .map(word -> word.equals(Choice.K3S.toString()) ? Choice.K3S : Choice.NATIVE)
+                .flatMap(word -> Stream.of(Choice.values())
+                        .filter(choice -> choice.word.equals(word))
+                        .findFirst())
                 .or(() -> pids.toFile().isDirectory() && pids.toFile().list().length > 0
                         ? Optional.of(Choice.NATIVE)
                         : Optional.empty());

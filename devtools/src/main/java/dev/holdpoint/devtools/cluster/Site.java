@@ -2,12 +2,11 @@ package dev.holdpoint.devtools.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -15,20 +14,30 @@ import java.util.stream.IntStream;
  * different state folders do not meet. Number 0 is the usual one: node and API at 10.96.0.1.
  *
  * @param number 0 to 15
- * @param onOwnAddress true with root, when the node's address can be put on the loopback device
+ * @param onOwnAddress true for a node with containers, whose address is added to the loopback device; false for
+ *     127.0.0.1
  */
 public record Site(int number, boolean onOwnAddress) {
     static final int SITES = 16;
 
+    private static final String LOOPBACK = " loopback";
+
     /** A wider route, such as the 10.0.0.0/8 of a VPN, does not show that an address is in use. */
     private static final int WIDEST_NETWORK = 12;
 
-    /** The recorded site of this state folder, or the first that is free; it is recorded then. */
+    /**
+     * The recorded site of this state folder, or the first that is free; it is recorded then. A site of the other kind
+     * is kept only while its cluster has not been stopped.
+     */
     public static Site of(Path state, boolean onOwnAddress) {
         Path file = state.resolve("site");
         try {
-            if (Files.exists(file)) {
-                return new Site(Integer.parseInt(Files.readString(file).strip()), onOwnAddress);
+            Optional<Site> recorded = TextFile.readIfThere(file)
+                    .map(Site::parse)
+                    .filter(site -> site.onOwnAddress() == onOwnAddress
+                            || !new Daemons(state).names().isEmpty());
+            if (recorded.isPresent()) {
+                return recorded.get();
             }
             Site free = IntStream.range(0, SITES)
                     .mapToObj(number -> new Site(number, onOwnAddress))
@@ -38,11 +47,18 @@ public record Site(int number, boolean onOwnAddress) {
                             "all " + SITES
                                     + " places for a cluster on this machine are taken by other clusters, or by routes into 10.96.0.0/20 or 10.244.0.0/20",
                             "Stop clusters that you don't need: `./holdpoint dev down`, with their HOLDPOINT_CACHE."));
-            Files.writeString(file, Integer.toString(free.number()));
+            Files.writeString(file, free.number() + (onOwnAddress ? "" : LOOPBACK));
             return free;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot record the cluster's place in " + file, e);
         }
+    }
+
+    /** Earlier releases recorded only the number, and gave root's clusters their own address. */
+    private static Site parse(String text) {
+        return new Site(
+                Integer.parseInt(text.replace(LOOPBACK, "").strip()),
+                !text.contains(LOOPBACK) && NodeRequirements.isRoot());
     }
 
     /** Whether any cluster of this machine has its run folder, whichever cache it belongs to. */
@@ -62,7 +78,7 @@ public record Site(int number, boolean onOwnAddress) {
         return addressFree
                 && (!onOwnAddress || conflicts(Host.THIS.routes()).isEmpty())
                 && !Files.exists(runFolder())
-                && loopbackPorts().stream().allMatch(Site::canListen);
+                && loopbackPorts().stream().allMatch(LoopbackPorts::isFree);
     }
 
     /** The routes to other networks that this site's addresses would hide. */
@@ -75,14 +91,6 @@ public record Site(int number, boolean onOwnAddress) {
 
     private List<Integer> loopbackPorts() {
         return onOwnAddress ? List.of(etcdPort(), etcdPeerPort()) : List.of(etcdPort(), etcdPeerPort(), apiPort());
-    }
-
-    private static boolean canListen(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /** Node address and API service address in one; no kube-proxy is needed. */

@@ -24,6 +24,11 @@ public final class TextFile {
         return replace(file, text, "rw-------");
     }
 
+    /** Its owner alone can read and run it. */
+    public static Path script(Path file, String text) {
+        return replace(file, text, "rwx------");
+    }
+
     public static Optional<String> readIfThere(Path file) {
         try {
             return Optional.of(Files.readString(file));

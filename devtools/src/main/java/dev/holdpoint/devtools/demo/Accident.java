@@ -91,8 +91,7 @@ final class Accident {
                 .with("CHECKPOINT_DISABLE", "1")
                 .with("TF_CLI_CONFIG_FILE", site.aws().map(this::mirror).orElse("/dev/null"));
         if (site.aws().isPresent()) {
-            for (var variable :
-                    FakeAws.environment(site.cluster().nodeAddress()).entrySet()) {
+            for (var variable : FakeAws.environment(site.cluster()).entrySet()) {
                 command = command.with(variable.getKey(), variable.getValue());
             }
         }

@@ -3,10 +3,8 @@ package dev.holdpoint.devtools.demo;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
-import io.fabric8.kubernetes.client.Config;
+import dev.holdpoint.devtools.cluster.Kubeconfig;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -18,14 +16,7 @@ record ChangeWatch(Kube admin, KubernetesClient client, Show show) implements Au
     static final Duration PATIENCE = Duration.ofMinutes(10);
 
     static ChangeWatch of(DemoSite site, Kube admin, Show show) {
-        return new ChangeWatch(
-                admin,
-                new KubernetesClientBuilder()
-                        .withHttpClientFactory(new JdkHttpClientFactory())
-                        .withConfig(Config.fromKubeconfig(
-                                site.cluster().adminKubeconfig().toFile()))
-                        .build(),
-                show);
+        return new ChangeWatch(admin, Kubeconfig.client(site.cluster().adminKubeconfig()), show);
     }
 
     /** Not by kubectl: starting it for each poll would take a processor from the pods that the demo waits for. */

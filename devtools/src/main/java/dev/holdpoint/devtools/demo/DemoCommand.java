@@ -1,16 +1,17 @@
 package dev.holdpoint.devtools.demo;
 
+import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.devtools.aws.FakeAws;
-import dev.holdpoint.devtools.cluster.Beside;
 import dev.holdpoint.devtools.cluster.Cache;
 import dev.holdpoint.devtools.cluster.ClusterTrouble;
 import dev.holdpoint.devtools.cluster.GoTool;
 import dev.holdpoint.devtools.cluster.GoTools;
 import dev.holdpoint.devtools.cluster.LocalCluster;
-import dev.holdpoint.devtools.cluster.Pods;
 import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.devtools.cluster.Providers;
 import dev.holdpoint.devtools.cluster.TextFile;
+import dev.holdpoint.devtools.image.Images;
+import dev.holdpoint.devtools.install.ClusterHints;
 import dev.holdpoint.devtools.install.ExampleShop;
 import dev.holdpoint.devtools.install.LocalInstallation;
 import java.io.PrintStream;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
-        description = "The main job from nothing, on a local cluster of its own.")
+        description = "Shows the whole workflow on a local cluster of its own. Needs no root.")
 public final class DemoCommand implements Callable<Integer> {
     private static final int BUG = 1;
 
@@ -36,8 +38,17 @@ public final class DemoCommand implements Callable<Integer> {
             description = "Which cluster, when there are several on this machine (default: demo).")
     private String name;
 
-    @Option(names = "--fast", description = "Reuses the demo's running cluster instead of starting a new one.")
+    @Option(
+            names = "--fast",
+            description =
+                    "Reuses the demo's running cluster, with or without containers, instead of starting a new one.")
     private boolean fast;
+
+    @Option(
+            names = "--containers",
+            description = "Runs the pods in real containers, which needs root or Docker Engine. By default they are"
+                    + " processes of your user, without a sandbox.")
+    private boolean containers;
 
     @Option(
             names = "--estate",
@@ -65,14 +76,7 @@ public final class DemoCommand implements Callable<Integer> {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         Progress progress = new Progress(System.err, cache);
         Providers providers = new Providers(root, cache, progress);
-        if (providers.cluster(name, null).pods() instanceof Pods.DoNotRun(var reason)) {
-            // The next start must choose again, since Docker may run by then.
-            providers.forget(name);
-            throw new ClusterTrouble(
-                    "the demo needs real pods, and none run here: " + reason,
-                    "Run it on Linux, as root or as a user of Docker Engine. `./holdpoint review PLAN.json` works here,"
-                            + " and docs/start/demo.md shows the demo's output.");
-        }
+        Providers.Choice choice = provider(providers);
         Path kept = cache.folder("clusters", name).resolve("estate");
         if (fast) {
             estate = estate.on(TextFile.readIfThere(kept).map(String::strip));
@@ -83,29 +87,34 @@ public final class DemoCommand implements Callable<Integer> {
         LocalInstallation plain = new LocalInstallation(root, cache, name, progress, aws);
         LocalInstallation installation = example.map(plain::with).orElse(plain);
         if (!fast) {
-            providers.cluster(name, null).down();
+            providers.running(name).down();
+            providers.forget(name);
             installation.forget();
         }
         TextFile.write(
                 kept,
                 (example.isPresent() ? Material.EXAMPLE : aws.isPresent() ? Material.AWS : Material.PLAIN).toString());
         // A stopped cluster gives its place up; the next one takes whichever is free.
-        LocalCluster cluster = providers.cluster(name, null);
+        LocalCluster cluster = providers.cluster(name, choice);
+        AtomicBoolean finished = new AtomicBoolean();
+        String stop = "Stop it with `./holdpoint dev down --name=" + ShellWord.of(name) + "`.";
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            if (!finished.get()) {
+                System.err.println("The demo did not finish, and its cluster may be up. " + stop);
+            }
+        }));
         cluster.up(installation);
-        // The launcher's first command after a build makes a class archive. That fits in the wait for the roles' pods.
-        Beside.run(
-                () -> dev.holdpoint.devtools.cluster.Command.of(
-                                root.resolve("holdpoint").toString(), "version")
-                        .within(ChangeWatch.PATIENCE)
-                        .run(),
-                () -> installation.install(cluster));
+        installation.install(cluster);
         Show show = new Show(out, verbose || example.isEmpty());
         Path folder = cache.folder("clusters", name, "demo");
-        DemoSite site = DemoSite.of(cluster, installation, tools, root.resolve("holdpoint"), folder, aws);
+        Path cli = DemoCli.write(folder.resolve("holdpoint"), new Images(root, cache, progress).jvmOf(cluster), root);
+        DemoSite site = DemoSite.of(cluster, installation, tools, cli, folder, aws);
         int failures = example.map(shop ->
                         new ExampleDemo(site, shop, new ExistingState(root, cache, progress), show).play(progress))
                 .orElseGet(() -> new Demo(site, show).play());
+        finished.set(true);
         summary(out, cluster, site.kubectl(), failures);
+        out.println(stop);
         example.map(shop -> shop.gitea(cluster))
                 .ifPresent(gitea -> out.println("To review a change yourself, log in at " + gitea.url()
                         + " as ben, password " + gitea.password("ben") + "."));
@@ -113,6 +122,17 @@ public final class DemoCommand implements Callable<Integer> {
             TextFile.write(root.resolve("docs/start/demo.md"), show.recording());
         }
         return failures == 0 ? 0 : BUG;
+    }
+
+    /** Changes nothing, so a refusal leaves a running cluster as it is. */
+    private Providers.Choice provider(Providers providers) {
+        Optional<Providers.Choice> running = providers.recorded(name).filter(any -> fast);
+        if (containers && running.equals(Optional.of(Providers.Choice.PROCESSES))) {
+            throw new ClusterTrouble(
+                    "the demo's cluster runs pods as processes, and --fast keeps it",
+                    "Leave out --containers, or leave out --fast for a new cluster.");
+        }
+        return running.orElseGet(() -> containers ? providers.withContainers() : Providers.Choice.PROCESSES);
     }
 
     /** What the estate may be made of. */
@@ -192,7 +212,7 @@ public final class DemoCommand implements Callable<Integer> {
         };
     }
 
-    private void summary(PrintStream out, LocalCluster cluster, Path kubectl, int failures) {
+    private static void summary(PrintStream out, LocalCluster cluster, Path kubectl, int failures) {
         out.println();
         out.println(
                 failures == 0
@@ -200,12 +220,10 @@ public final class DemoCommand implements Callable<Integer> {
                         : failures + " step" + (failures == 1 ? " was" : "s were")
                                 + " not as it should be; see ✗ above.");
         out.println("The cluster stays up:");
-        out.println("  export KUBECONFIG=" + cluster.adminKubeconfig());
-        out.println("  alias kubectl=" + kubectl);
+        ClusterHints hints = new ClusterHints(cluster, kubectl);
+        hints.signIn().forEach(line -> out.println("  " + line));
         out.println("  kubectl get ichg,sstate,iplan -A");
-
-        out.println("  kubectl logs -n holdpoint-system deploy/attestor");
-        out.println("Stop it with `./holdpoint dev down --name=" + name + "`.");
+        out.println("  " + hints.logOf("attestor"));
         out.flush();
     }
 }

@@ -22,22 +22,27 @@ public final class DemoDownloads {
 
     private DemoDownloads() {}
 
-    /** The argument is the project's root. */
+    /** The arguments are the project's root and the demo's own. */
     public static void main(String[] arguments) {
-        if (!(NodeRequirements.probe() instanceof Pods.Run)) {
-            return;
-        }
+        boolean ownContainers =
+                DemoRequirements.wantsContainers(arguments) && NodeRequirements.probe() instanceof Pods.Run;
         Cache cache = Cache.ofThisMachine();
         Progress progress = new Progress(System.err, cache);
+        GoTools tools = new GoTools(Path.of(arguments[0]), cache, progress);
         try {
             Beside.run(
                     () -> {
-                        NodeRequirements.install(progress);
-                        new DebianBase(cache, progress).tar();
+                        if (ownContainers) {
+                            NodeRequirements.install(progress);
+                            new DebianBase(cache, progress).tar();
+                        }
                     },
                     () -> {
-                        programs(new GoTools(Path.of(arguments[0]), cache, progress), cache, progress);
-                        new JavaRuntime(cache, progress).folder();
+                        programs(tools, cache, progress);
+                        if (ownContainers) {
+                            tools.binary(GoTool.KUBELET);
+                            new JavaRuntime(cache, progress).folder();
+                        }
                     });
         } catch (ClusterTrouble e) {
             progress.say("a download failed, and is tried again after the build: " + e.getMessage());

@@ -1,5 +1,6 @@
 package dev.holdpoint.devtools.dev;
 
+import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.devtools.cluster.Cache;
 import dev.holdpoint.devtools.cluster.ClusterInstallation;
 import dev.holdpoint.devtools.cluster.ClusterStatus;
@@ -13,6 +14,8 @@ import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.devtools.cluster.Providers;
 import dev.holdpoint.devtools.image.EngineProgram;
 import dev.holdpoint.devtools.image.Images;
+import dev.holdpoint.devtools.install.ClusterHints;
+import dev.holdpoint.devtools.install.ExampleShop;
 import dev.holdpoint.devtools.install.FirstDay;
 import dev.holdpoint.devtools.install.LocalInstallation;
 import java.io.PrintWriter;
@@ -45,7 +48,10 @@ final class DevCommand {
 
     @Command(mixinStandardHelpOptions = true, description = "Starts it; a no-op where it runs.")
     int up(
-            @Option(names = "--cluster", description = "k3s or native; found out when not given.")
+            @Option(
+                            names = "--cluster",
+                            description =
+                                    "native or k3s, which run real containers; found out when not given. Or processes, which needs no privilege and has no sandbox.")
                     Providers.Choice choice,
             @Option(
                             names = "--empty",
@@ -66,7 +72,8 @@ final class DevCommand {
         installation.install(cluster);
         PrintWriter out = spec.commandLine().getOut();
         if (cluster.pods() instanceof Pods.DoNotRun(String reason)) {
-            out.println("no pods here: " + reason);
+            out.println("no pods here: " + reason + ". To run them as processes: ./holdpoint dev down --name=" + name
+                    + " && ./holdpoint dev up --cluster=processes --name=" + name);
         }
         howToUse(out, cluster);
         return 0;
@@ -168,14 +175,21 @@ final class DevCommand {
             out.flush();
             return;
         }
-        out.println("  export KUBECONFIG=" + cluster.adminKubeconfig());
-        out.println("  alias kubectl=" + new GoTools(root, cache, progress).binary(GoTool.KUBECTL));
+        ExampleShop shop = new ExampleShop(root, cache, name, progress);
+        if (shop.isSetUp()) {
+            installation = installation.with(shop);
+        }
+        ClusterHints hints = new ClusterHints(cluster, new GoTools(root, cache, progress).binary(GoTool.KUBECTL));
+        hints.signIn().forEach(line -> out.println("  " + line));
         out.println("  kubectl get ichg -A          # changes: what each waits for, and who is next");
         out.println("  kubectl get istk,sstate -A   # stacks, their lock and their state");
         out.println("  kubectl get pods -A          # operator, attestor and the runs");
-        out.println("  git -c http.sslCAInfo=" + cluster.authority().certificateFile() + " clone "
-                + LocalInstallation.gitUrl(cluster));
-        out.println("  # keys of the people: " + installation.people() + ", passwords: " + installation.passwords());
+        out.println("  " + hints.logOf("operator"));
+        out.println(
+                "  git -c http.sslCAInfo=" + ShellWord.of(cluster.authority().certificateFile()) + " clone "
+                        + installation.repositoryUrl(cluster));
+        out.println(
+                "  # keys of the people: " + installation.people() + ", passwords: " + installation.passwords(cluster));
         out.flush();
     }
 }

@@ -82,7 +82,7 @@ final class Licenses {
 
     /** Programs that are compiled from Go modules come without licence texts. */
     static void requireConda() {
-        if (Conda.find(System.getenv()).isEmpty()) {
+        if (Conda.find().isEmpty()) {
             throw new ClusterTrouble(
                     "a release takes Helm and OpenTofu, with their licence texts, from conda-forge",
                     "Install micromamba (https://mamba.readthedocs.io), unset HOLDPOINT_TOOLS and run the command again.");

@@ -5,8 +5,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
 /** The Git server as a process of its own, which outlives the command that started it. */
@@ -32,20 +30,12 @@ public final class GitServerMain {
     /** Starts it among the daemons of a cluster, with this program's own class path, unless it runs already. */
     public static long start(Daemons daemons, Path site, int port, String address) {
         return daemons.alive(DAEMON)
-                .orElseGet(() -> daemons.start(
+                .orElseGet(() -> daemons.startJava(
                         DAEMON,
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
-                                "-Xmx512m",
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                GitServerMain.class.getName(),
-                                site.toAbsolutePath().toString(),
-                                Integer.toString(port),
-                                address),
-                        Map.of()));
+                        512,
+                        GitServerMain.class,
+                        site.toAbsolutePath().toString(),
+                        Integer.toString(port),
+                        address));
     }
 }

@@ -54,13 +54,18 @@ final class ClassArchive {
 
     /** @param flags of the JVM as the image starts it */
     Path of(Path runtime, Path jar, List<String> flags) {
-        String key = Digest.of(Digest.of(jar) + runtime.getFileName() + flags + ALWAYS + JAR)
+        String key = Digest.of(Digest.of(jar) + runtime.getFileName() + Runtime.version() + flags + ALWAYS + JAR)
                 .substring(0, 16);
         Path folder = cache.folder("images").resolve("classes-" + key);
         if (!Files.isDirectory(folder)) {
             progress.step("making the archive of classes", () -> make(folder, runtime, jar, flags));
         }
         return folder.resolve("holdpoint.jsa");
+    }
+
+    /** The copy of the jar beside an archive. It has the time that the archive records. */
+    static Path jarBeside(Path archive) {
+        return archive.resolveSibling(JAR);
     }
 
     private static void make(Path folder, Path runtime, Path jar, List<String> flags) {
@@ -93,7 +98,6 @@ final class ClassArchive {
                             "-cp",
                             JAR),
                     List.of());
-            FileTree.delete(copy.getParent());
             Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot make " + folder, e);
@@ -118,6 +122,7 @@ final class ClassArchive {
     private static void java(Path folder, Path runtime, List<String> flags, List<String> more, List<String> main) {
         List<String> words = new ArrayList<>(List.of(runtime.resolve("bin/java").toString()));
         words.addAll(flags);
+        words.add("-Duser.home=" + System.getProperty("user.home"));
         words.addAll(more);
         words.addAll(main);
         Command.of(words.toArray(String[]::new)).in(folder).within(PATIENCE).run();

@@ -84,6 +84,7 @@ public final class DebianBase {
                         "--include=ca-certificates",
                         SUITE,
                         rootfs.toString())
+                .withUserEnvironment()
                 .within(Duration.ofMinutes(20))
                 .run();
         NOT_NEEDED.forEach(name -> FileTree.delete(rootfs.resolve(name)));

@@ -9,7 +9,10 @@ import dev.holdpoint.devtools.cluster.ClusterTrouble;
 import dev.holdpoint.devtools.cluster.Digest;
 import dev.holdpoint.devtools.cluster.GoTools;
 import dev.holdpoint.devtools.cluster.LocalCluster;
+import dev.holdpoint.devtools.cluster.Pods;
+import dev.holdpoint.devtools.cluster.ProcessImages;
 import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.devtools.node.ContainerMain;
 import dev.holdpoint.ports.run.BundledEngine;
 import dev.holdpoint.ports.run.RunPaths;
 import java.io.IOException;
@@ -52,9 +55,45 @@ public final class Images {
 
     /** Builds what is not in the cache and makes it known to the cluster. Stacks that use the bundled engine need no engine image. */
     public Imported importTo(LocalCluster cluster, Optional<EngineProgram> engine) {
+        if (cluster.pods() instanceof Pods.AsProcesses node) {
+            return new Imported(
+                    addHoldpoint(node.images(), jvmOf(cluster)),
+                    engine.map(it ->
+                            node.images().add("localhost/" + word(it), Map.of(it.inImage(), it.binary()), List.of())));
+        }
         return new Imported(
                 cluster.importImage(holdpoint(), HOLDPOINT),
                 engine.map(it -> cluster.importImage(tar(it), "localhost/" + word(it))));
+    }
+
+    /** Builds the slow parts of Holdpoint's image for this cluster, which need not run yet. */
+    public void buildFor(LocalCluster cluster) {
+        if (cluster.pods() instanceof Pods.AsProcesses) {
+            jvmOf(cluster);
+        } else {
+            holdpoint();
+        }
+    }
+
+    /** The paths are relative to a pod's root folder, as the class archive records them. */
+    private String addHoldpoint(ProcessImages images, Jvm jvm) {
+        String main = "/app/node";
+        List<String> words =
+                new ArrayList<>(List.of(jvm.runtime().resolve("bin/java").toString()));
+        words.addAll(options(CLASSES.substring(1), JAR.substring(1) + ":" + main.substring(1)));
+        words.add(ContainerMain.class.getName());
+        return images.add(
+                HOLDPOINT,
+                Map.of(
+                        JAR,
+                        jvm.jar(),
+                        CLASSES,
+                        jvm.classes(),
+                        main,
+                        projectRoot.resolve("devtools/target/classes"),
+                        RunPaths.BUNDLED_ENGINE,
+                        bundled().binary()),
+                words);
     }
 
     /** Builds an image that has this folder as {@code /tools}, and returns its name by digest in the cluster. */
@@ -153,9 +192,17 @@ public final class Images {
 
     /** Builds the parts that are not in the cache. */
     public Jvm jvm() {
-        Path jar = jar(projectRoot);
-        Path runtime = new JavaRuntime(cache, progress).folder();
-        return new Jvm(runtime, jar, new ClassArchive(cache, progress).of(runtime, jar, flags()), flags());
+        return jvm(new JavaRuntime(cache, progress).folder());
+    }
+
+    /** The one that this cluster's pods use. A process node uses the JDK of this process. */
+    public Jvm jvmOf(LocalCluster cluster) {
+        return cluster.pods() instanceof Pods.AsProcesses ? jvm(Path.of(System.getProperty("java.home"))) : jvm();
+    }
+
+    private Jvm jvm(Path runtime) {
+        Path classes = new ClassArchive(cache, progress).of(runtime, jar(projectRoot), flags());
+        return new Jvm(runtime, ClassArchive.jarBeside(classes), classes, flags());
     }
 
     private JibContainerBuilder holdpoint(JibContainerBuilder base) {
@@ -216,12 +263,17 @@ public final class Images {
     }
 
     private List<String> entrypoint() {
-        EngineProgram engine = bundled();
         List<String> words = new ArrayList<>(List.of("/opt/java/bin/java"));
-        words.addAll(flags());
+        words.addAll(options(CLASSES, JAR));
+        words.add("dev.holdpoint.app.main.Holdpoint");
+        return words;
+    }
+
+    private List<String> options(String classArchive, String classPath) {
+        EngineProgram engine = bundled();
+        List<String> words = new ArrayList<>(flags());
         words.add(new BundledEngine(engine.version(), Digest.of(engine.binary())).jvmOption());
-        words.addAll(List.of(
-                "-Xshare:auto", "-XX:SharedArchiveFile=" + CLASSES, "-cp", JAR, "dev.holdpoint.app.main.Holdpoint"));
+        words.addAll(List.of("-Xshare:auto", "-XX:SharedArchiveFile=" + classArchive, "-cp", classPath));
         return words;
     }
 

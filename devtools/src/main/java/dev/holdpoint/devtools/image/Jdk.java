@@ -32,7 +32,7 @@ public record Jdk(Path home) {
         if (OperatingSystem.ofThisMachine() != OperatingSystem.LINUX || isPortable()) {
             return this;
         }
-        Conda conda = Conda.find(System.getenv())
+        Conda conda = Conda.find()
                 .orElseThrow(
                         () -> new ClusterTrouble(
                                 "the JDK in " + home

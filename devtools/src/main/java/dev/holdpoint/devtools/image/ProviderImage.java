@@ -5,9 +5,12 @@ import dev.holdpoint.devtools.aws.ProviderPackage;
 import dev.holdpoint.devtools.cluster.Cache;
 import dev.holdpoint.devtools.cluster.Digest;
 import dev.holdpoint.devtools.cluster.LocalCluster;
+import dev.holdpoint.devtools.cluster.Pods;
 import dev.holdpoint.devtools.cluster.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -32,7 +35,13 @@ public final class ProviderImage {
      * @return its reference by digest
      */
     public String importTo(LocalCluster cluster, ProviderPackage provider, String h1) {
-        return cluster.importImage(tar(provider, h1), NAME);
+        return cluster.pods() instanceof Pods.AsProcesses node
+                ? node.images().add(NAME, Map.of(inImage(provider), provider.folder()), List.of())
+                : cluster.importImage(tar(provider, h1), NAME);
+    }
+
+    private static String inImage(ProviderPackage provider) {
+        return "/providers/" + provider.mirror().relativize(provider.folder());
     }
 
     private Path tar(ProviderPackage provider, String h1) {
@@ -40,13 +49,12 @@ public final class ProviderImage {
         String key = Digest.of(h1 + "\n" + base).substring(0, 16);
         Path tar = cache.folder("images").resolve("provider-aws-" + key + ".tar");
         if (!Files.exists(tar)) {
-            String inImage = "/providers/" + provider.mirror().relativize(provider.folder());
             progress.step(
                     "building the image " + NAME,
                     () -> LocalImage.write(
                             Optional.of(base),
                             Jib.fromScratch()
-                                    .addFileEntriesLayer(Layers.tree("provider", provider.folder(), inImage))
+                                    .addFileEntriesLayer(Layers.tree("provider", provider.folder(), inImage(provider)))
                                     .setUser(USER)
                                     .setEntrypoint("/bin/true"),
                             NAME,

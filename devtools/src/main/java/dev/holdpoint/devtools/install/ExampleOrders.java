@@ -45,9 +45,12 @@ public final class ExampleOrders {
         this.tools = new GoTools(root, cache, progress);
         this.cluster = cluster;
         this.postgres = new PostgresServer(
-                PostgresPackage.install(cache, progress), folder.resolve("postgres"), cluster.nodeAddress());
-        this.minio =
-                new MinioServer(folder.resolve("minio"), cluster.authority(), cluster.nodeAddress(), NodePorts.MINIO);
+                PostgresPackage.install(cache, progress),
+                folder.resolve("postgres"),
+                cluster.nodeAddress(),
+                cluster.port(NodePorts.POSTGRES));
+        this.minio = new MinioServer(
+                folder.resolve("minio"), cluster.authority(), cluster.nodeAddress(), cluster.port(NodePorts.MINIO));
     }
 
     /** Starts both servers. The first time, it also applies the example and adds the rows. */
@@ -86,13 +89,22 @@ public final class ExampleOrders {
                 tools.binary(GoTool.TOFU),
                 folder.resolve("laptop"),
                 Map.of(
-                        "TF_VAR_host", postgres.address(),
-                        "PGUSER", PostgresServer.ADMIN,
-                        "PGPASSWORD", postgres.password(PostgresServer.ADMIN),
-                        "AWS_ENDPOINT_URL_S3", bucketUrl(),
-                        "AWS_ACCESS_KEY_ID", MinioServer.ACCESS_KEY_ID,
-                        "AWS_SECRET_ACCESS_KEY", minio.secretAccessKey(),
-                        "AWS_CA_BUNDLE", cluster.authority().certificateFile().toString()));
+                        "TF_VAR_host",
+                        postgres.address(),
+                        "TF_VAR_port",
+                        Integer.toString(postgres.port()),
+                        "PGUSER",
+                        PostgresServer.ADMIN,
+                        "PGPASSWORD",
+                        postgres.password(PostgresServer.ADMIN),
+                        "AWS_ENDPOINT_URL_S3",
+                        bucketUrl(),
+                        "AWS_ACCESS_KEY_ID",
+                        MinioServer.ACCESS_KEY_ID,
+                        "AWS_SECRET_ACCESS_KEY",
+                        minio.secretAccessKey(),
+                        "AWS_CA_BUNDLE",
+                        cluster.authority().certificateFile().toString()));
     }
 
     private String bucketUrl() {
@@ -102,7 +114,12 @@ public final class ExampleOrders {
     /** The values of the placeholders in the stack's settings. */
     Map<String, String> values() {
         return Map.of(
-                "databaseHost", DemoSettings.scalar(postgres.address()), "bucketUrl", DemoSettings.scalar(bucketUrl()));
+                "databaseHost",
+                DemoSettings.scalar(postgres.address()),
+                "databasePort",
+                DemoSettings.scalar(Integer.toString(postgres.port())),
+                "bucketUrl",
+                DemoSettings.scalar(bucketUrl()));
     }
 
     /** Gives the runs their logins, and the attestor its key for the bucket. The attestor's Secret must exist. */

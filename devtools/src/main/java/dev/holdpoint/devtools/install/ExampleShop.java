@@ -57,7 +57,15 @@ public final class ExampleShop {
 
     public GiteaServer gitea(LocalCluster cluster) {
         return new GiteaServer(
-                cache.folder("clusters", name, "gitea"), cluster.authority(), cluster.nodeAddress(), NodePorts.GITEA);
+                cache.folder("clusters", name, "gitea"),
+                cluster.authority(),
+                cluster.nodeAddress(),
+                cluster.port(NodePorts.GITEA));
+    }
+
+    /** Whether the cluster was started with this example. */
+    public boolean isSetUp() {
+        return Files.exists(cache.folder("clusters", name).resolve("gitea"));
     }
 
     public ExampleOrders orders(LocalCluster cluster) {

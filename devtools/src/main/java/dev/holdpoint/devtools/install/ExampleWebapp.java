@@ -30,7 +30,7 @@ public record ExampleWebapp(Path root, Cache cache, Progress progress) {
     }
 
     public Path terraform() {
-        return Conda.find(System.getenv())
+        return Conda.find()
                 .orElseThrow(() -> new ClusterTrouble(
                         "Terraform comes from conda-forge, and no conda client is in use",
                         "Put micromamba, mamba or conda on the PATH and leave HOLDPOINT_TOOLS unset."))

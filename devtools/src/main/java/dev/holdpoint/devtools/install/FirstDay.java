@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -73,7 +72,7 @@ public final class FirstDay implements ClusterInstallation {
         }
         Moto.find(cache, progress)
                 .orElseThrow(() -> new ClusterTrouble(Moto.missing(), "Install python3-venv, and run this again."))
-                .start(servers.guests(), cluster.nodeAddress(), FakeAws.PORT);
+                .start(servers.guests(), cluster.nodeAddress(), cluster.port(FakeAws.PORT));
         servers.host(cluster, files, REPOSITORY);
         GiteaSetup.shareAccount(gitea(cluster), REPOSITORY);
     }
@@ -139,20 +138,19 @@ public final class FirstDay implements ClusterInstallation {
                         gitea(cluster).url() + "/" + REPOSITORY,
                         cluster.authority().certificateFile(),
                         LocalRegistry.url(cluster),
-                        FakeAws.endpoint(cluster.nodeAddress()));
+                        FakeAws.endpoint(cluster));
     }
 
     /** The shell starts without the caller's environment, so that no real cloud credential reaches it. */
-    private void writeShell(NewUser ada) throws IOException {
+    private void writeShell(NewUser ada) {
         Path kubectl = new GoTools(root, cache, progress).binary(GoTool.KUBECTL);
-        TextFile.write(shell(), """
+        TextFile.script(shell(), """
                 #!/bin/sh
                 cd %s && exec env -i TERM="$TERM" LANG=C.UTF-8 PATH=%s:"$PATH" %s bash "$@"
                 """.formatted(
                         ShellWord.of(ada.checkout()),
                         ShellWord.of(home().resolve("bin") + ":" + kubectl.getParent()),
                         ada.environment().stream().map(ShellWord::of).collect(Collectors.joining(" "))));
-        Files.setPosixFilePermissions(shell(), PosixFilePermissions.fromString("rwx------"));
     }
 
     public boolean isSetUp() {
@@ -179,7 +177,7 @@ public final class FirstDay implements ClusterInstallation {
 
     public NewUser user(LocalCluster cluster) {
         Path authority = cluster.authority().certificateFile();
-        Map<String, String> variables = new TreeMap<>(FakeAws.environment(cluster.nodeAddress()));
+        Map<String, String> variables = new TreeMap<>(FakeAws.environment(cluster));
         variables.put("SSL_CERT_FILE", authority.toString());
         variables.put("LOCAL_FLAGS", localFlags(cluster));
         return new NewUser(home(), cluster.adminKubeconfig(), authority, variables);

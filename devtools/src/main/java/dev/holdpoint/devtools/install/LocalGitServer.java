@@ -28,7 +28,7 @@ public final class LocalGitServer {
     }
 
     static String host(LocalCluster cluster) {
-        return cluster.nodeAddress() + ":" + NodePorts.GIT;
+        return cluster.nodeAddress() + ":" + cluster.port(NodePorts.GIT);
     }
 
     /**
@@ -50,7 +50,7 @@ public final class LocalGitServer {
         DemoPerson.in(people, "operator");
         DemoPerson.in(people, "attestor");
         Seed.fill(site.repository(REPOSITORY), DemoPerson.in(people, "ada"), seed);
-        GitServerMain.start(daemons, folder, NodePorts.GIT, cluster.nodeAddress());
+        GitServerMain.start(daemons, folder, cluster.port(NodePorts.GIT), cluster.nodeAddress());
     }
 
     /** Kills the server, runs the action, and starts the server again. */
@@ -60,7 +60,7 @@ public final class LocalGitServer {
         try {
             action.run();
         } finally {
-            GitServerMain.start(daemons, folder, NodePorts.GIT, cluster.nodeAddress());
+            GitServerMain.start(daemons, folder, cluster.port(NodePorts.GIT), cluster.nodeAddress());
         }
     }
 }

@@ -158,9 +158,9 @@ public final class LocalInstallation implements ClusterInstallation {
     /** The Git server and its people, and Holdpoint's image, whose build needs no cluster either. */
     @Override
     public void surround(LocalCluster cluster) {
-        if (cluster.pods() instanceof Pods.Run) {
+        if (hasNode(cluster)) {
             Beside.run(
-                    new Images(root, cache, progress)::holdpoint,
+                    () -> new Images(root, cache, progress).buildFor(cluster),
                     () -> example.ifPresentOrElse(
                             shop -> progress.step("starting Gitea, PostgreSQL and MinIO", () -> shop.start(cluster)),
                             () -> new LocalGitServer(gitFolder()).start(cluster, daemons(), people(), estate())));
@@ -170,7 +170,7 @@ public final class LocalInstallation implements ClusterInstallation {
     /** Kinds and rules, and images, which are only stored. */
     @Override
     public void prepare(LocalCluster cluster) {
-        if (!(cluster.pods() instanceof Pods.Run)) {
+        if (!hasNode(cluster)) {
             progress.step("installing kinds and admission policies", () -> base(cluster));
             return;
         }
@@ -184,16 +184,25 @@ public final class LocalInstallation implements ClusterInstallation {
 
     @Override
     public void install(LocalCluster cluster) {
-        if (!(cluster.pods() instanceof Pods.Run)) {
+        if (!hasNode(cluster)) {
             return;
         }
         Images.Imported here = images.orElseThrow(() -> new IllegalStateException("prepare() comes first"));
         Map<String, String> cloud = new HashMap<>();
-        kms.ifPresent(moto ->
-                progress.step("starting a fake AWS", () -> moto.start(daemons(), cluster.nodeAddress(), FakeAws.PORT)));
+        kms.ifPresent(moto -> progress.step(
+                "starting a fake AWS", () -> moto.start(daemons(), cluster.nodeAddress(), cluster.port(FakeAws.PORT))));
         aws.ifPresent(fake -> cloud.putAll(
                 new SettingsValues(people(), engine()).cloud(cluster, fake, new ProviderImage(cache, progress))));
         progress.step("installing Holdpoint", () -> everything(cluster, here, cloud));
+    }
+
+    private static boolean hasNode(LocalCluster cluster) {
+        return !(cluster.pods() instanceof Pods.DoNotRun);
+    }
+
+    /** A process starts at once, so a process node gains little from pods that wait. */
+    private static boolean hasWarmPool(LocalCluster cluster) {
+        return cluster.pods() instanceof Pods.Run && HostCheck.hasRoomForWarmPool(Host.THIS);
     }
 
     private Daemons daemons() {
@@ -210,7 +219,7 @@ public final class LocalInstallation implements ClusterInstallation {
                 TextFile.readIfThere(imageFile()).stream().map(String::strip).toList(),
                 TextFile.readIfThere(pinFile()).map(String::strip).orElse(""),
                 keys(cluster),
-                cluster.pods() instanceof Pods.Run ? StatesKey.publicHalf(people()) : "");
+                hasNode(cluster) ? StatesKey.publicHalf(people()) : "");
         new Release(root, kubectl(), cluster, values)
                 .install(example.map(shop -> ExampleShop.STACKS)
                         .orElse(List.of(STACK))
@@ -251,7 +260,7 @@ public final class LocalInstallation implements ClusterInstallation {
                 .replace("${rosterPin}", pin.hex())
                 .replace("${keys}", chosen.keys())
                 .replace("${statesKey}", chosen.statesKey())
-                .replace("${standbyStacks}", HostCheck.hasRoomForWarmPool(Host.THIS) ? "2" : "0")
+                .replace("${standbyStacks}", hasWarmPool(cluster) ? "2" : "0")
                 .replace("${custodyMegabytes}", "200");
         if (kms.isPresent()) {
             deployments = CloudIdentity.addTo(deployments);
@@ -274,7 +283,7 @@ public final class LocalInstallation implements ClusterInstallation {
 
     /** Where there is a cloud, it has the keys, and no Secret does. */
     private String keys(LocalCluster cluster) {
-        return kms.isPresent() ? "aws-kms:" + FakeAws.endpoint(cluster.nodeAddress()) : "secrets";
+        return kms.isPresent() ? "aws-kms:" + FakeAws.endpoint(cluster) : "secrets";
     }
 
     private void secrets(LocalCluster cluster) {
@@ -286,7 +295,7 @@ public final class LocalInstallation implements ClusterInstallation {
                     shop -> shop.apply(cluster, admin, new Kubectl(kubectl(), cluster.kubeconfig(Release.INSTALLER))));
             return;
         }
-        try (FakeKms key = new FakeKms(FakeAws.endpoint(cluster.nodeAddress()))) {
+        try (FakeKms key = new FakeKms(FakeAws.endpoint(cluster))) {
             new RoleSecrets(people(), passwords(), gitUrl(cluster), Optional.of(key)).applyAs(admin);
         }
     }

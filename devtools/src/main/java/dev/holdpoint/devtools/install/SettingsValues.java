@@ -65,6 +65,6 @@ public record SettingsValues(Path people, EngineProgram engine) {
                 "awsVersion", DemoSettings.scalar(fake.provider().version()),
                 "awsH1", DemoSettings.scalar(h1),
                 "awsImage", DemoSettings.scalar(image.importTo(cluster, fake.provider(), h1)),
-                "awsEndpoint", DemoSettings.scalar(FakeAws.endpoint(cluster.nodeAddress())));
+                "awsEndpoint", DemoSettings.scalar(FakeAws.endpoint(cluster)));
     }
 }

@@ -15,7 +15,7 @@ public final class PostgresPackage {
 
     /** Installs it into the cache unless it is there, and returns the folder with its programs. */
     public static Path install(Cache cache, Progress progress) {
-        return Conda.find(System.getenv())
+        return Conda.find()
                 .orElseThrow(() -> new ClusterTrouble(
                         "PostgreSQL comes from conda-forge, and no conda client is in use",
                         "Put micromamba, mamba or conda on the PATH and leave HOLDPOINT_TOOLS unset."))

@@ -3,14 +3,11 @@ package dev.holdpoint.devtools.postgres;
 import dev.holdpoint.devtools.cluster.ClusterTrouble;
 import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.Daemons;
-import dev.holdpoint.devtools.cluster.NodePorts;
 import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.devtools.cluster.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -29,12 +26,14 @@ public final class PostgresServer {
     private final Path programs;
     private final Path folder;
     private final String address;
+    private final int port;
 
     /** @param programs see {@link PostgresPackage} */
-    public PostgresServer(Path programs, Path folder, String address) {
+    public PostgresServer(Path programs, Path folder, String address, int port) {
         this.programs = programs;
         this.folder = folder;
         this.address = address;
+        this.port = port;
     }
 
     /** Starts it, unless it runs already, and returns when it answers. */
@@ -42,24 +41,27 @@ public final class PostgresServer {
         if (daemons.alive(DAEMON).isPresent()) {
             return;
         }
-        Path data = folder.resolve("data");
+        PostgresUser user = PostgresUser.of(programs, folder, daemons);
+        Path data = user.folder().resolve("data");
         boolean fresh = !Files.exists(data);
         if (fresh) {
-            create(data);
+            create(user, data);
         }
         daemons.start(
                 DAEMON,
-                unprivileged(
+                user.words(
                         "postgres",
                         "-D",
                         data.toString(),
                         "-h",
                         address,
                         "-p",
-                        Integer.toString(NodePorts.POSTGRES),
+                        Integer.toString(port),
                         "-k",
                         "",
-                        "-F"),
+                        "-F",
+                        // Shared memory would outlive a killed server.
+                        "--dynamic_shared_memory_type=mmap"),
                 Map.of());
         Wait.until(
                 "PostgreSQL answers",
@@ -67,8 +69,7 @@ public final class PostgresServer {
                 () -> answers() || daemons.alive(DAEMON).isEmpty());
         if (!answers()) {
             throw new ClusterTrouble(
-                    "PostgreSQL did not start on port " + NodePorts.POSTGRES,
-                    "Its log is " + daemons.log(DAEMON) + ".");
+                    "PostgreSQL did not start on port " + port, "Its log is " + daemons.log(DAEMON) + ".");
         }
         if (fresh) {
             psql(ADMIN, "postgres", "create role " + READER + " login").run();
@@ -76,9 +77,9 @@ public final class PostgresServer {
         }
     }
 
-    private void create(Path data) {
-        Path password = TextFile.write(folder.resolve("first-password"), password(ADMIN));
-        Command.of(unprivileged(
+    private void create(PostgresUser user, Path data) {
+        Path password = TextFile.write(user.folder().resolve("first-password"), password(ADMIN));
+        Command.of(user.words(
                         "initdb",
                         "--pgdata=" + data,
                         "--username=" + ADMIN,
@@ -91,23 +92,16 @@ public final class PostgresServer {
         TextFile.write(data.resolve("pg_hba.conf"), "host all all all scram-sha-256\n");
     }
 
-    /** The server refuses to run as root, and no other user can enter root's cache. A user namespace satisfies both. */
-    private List<String> unprivileged(String program, String... arguments) {
-        List<String> words = new ArrayList<>();
-        if (Command.of("id", "-u").run().strip().equals("0")) {
-            words.addAll(List.of("unshare", "--map-user=65534", "--map-group=65534"));
-        }
-        words.add(programs.resolve(program).toString());
-        words.addAll(List.of(arguments));
-        return words;
-    }
-
     private boolean answers() {
         return psql(ADMIN, "postgres", "select").attempt().ok();
     }
 
     public String address() {
         return address;
+    }
+
+    public int port() {
+        return port;
     }
 
     /** A login's password, made when it is first asked for. */
@@ -136,7 +130,7 @@ public final class PostgresServer {
         return Command.of(Stream.concat(Stream.of(programs.resolve(program).toString()), Stream.of(arguments))
                         .toList())
                 .with("PGHOST", address)
-                .with("PGPORT", Integer.toString(NodePorts.POSTGRES))
+                .with("PGPORT", Integer.toString(port))
                 .with("PGUSER", login)
                 .with("PGPASSWORD", password(login));
     }

@@ -29,7 +29,7 @@ public record CondaProvider(String namespace, String type, String version) {
 
     /** Installs it into the cache unless it is there, and returns the folder with its program. */
     public Path install(Cache cache, Progress progress) {
-        return Conda.find(System.getenv())
+        return Conda.find()
                 .orElseThrow(() -> new ClusterTrouble(
                         "the provider " + source() + " comes from conda-forge, and no conda client is in use",
                         "Put micromamba, mamba or conda on the PATH and leave HOLDPOINT_TOOLS unset."))

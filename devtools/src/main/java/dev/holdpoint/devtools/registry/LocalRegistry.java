@@ -20,7 +20,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** A provider registry on a local cluster's node address. It runs until the cluster is taken down. */
 public final class LocalRegistry {
@@ -75,26 +74,20 @@ public final class LocalRegistry {
     public ProviderDownloads start(LocalCluster cluster, String name) {
         Daemons guests = new Daemons(cache.folder("clusters", name, "guests"));
         String address = cluster.nodeAddress();
+        int port = cluster.port(NodePorts.REGISTRY);
         if (guests.alive(DAEMON).isEmpty()) {
             KeyAndCertificate identity = cluster.authority().server(DAEMON, List.of(address));
-            guests.start(
+            guests.startJava(
                     DAEMON,
-                    List.of(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-Xmx64m",
-                            "-XX:+UseSerialGC",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            RegistryServer.class.getName(),
-                            site.folder().toString(),
-                            address,
-                            Integer.toString(NodePorts.REGISTRY),
-                            identity.certificate().toString(),
-                            identity.key().toString()),
-                    Map.of());
+                    64,
+                    RegistryServer.class,
+                    site.folder().toString(),
+                    address,
+                    Integer.toString(port),
+                    identity.certificate().toString(),
+                    identity.key().toString());
         }
-        Wait.until("the provider registry listens", Duration.ofMinutes(1), () -> listens(address));
+        Wait.until("the provider registry listens", Duration.ofMinutes(1), () -> listens(address, port));
         ProviderDownloads downloads = new ProviderDownloads();
         downloads.registry = url(cluster);
         downloads.caBundle =
@@ -104,11 +97,11 @@ public final class LocalRegistry {
 
     /** Its certificate is signed by the cluster's authority. */
     public static String url(LocalCluster cluster) {
-        return "https://" + cluster.nodeAddress() + ":" + NodePorts.REGISTRY;
+        return "https://" + cluster.nodeAddress() + ":" + cluster.port(NodePorts.REGISTRY);
     }
 
-    private static boolean listens(String address) {
-        try (Socket socket = new Socket(address, NodePorts.REGISTRY)) {
+    private static boolean listens(String address, int port) {
+        try (Socket socket = new Socket(address, port)) {
             return socket.isConnected();
         } catch (IOException e) {
             return false;

@@ -67,6 +67,20 @@ class HostCheckTest {
     }
 
     @Test
+    void a_process_node_needs_only_memory() {
+        write("sys/fs/cgroup/cgroup.controllers", "");
+        write("proc/net/tcp", "0: 00000000:0BB8 00000000:0000 0A\n");
+        write("sys/fs/cgroup/memory.max", "4294967296\n");
+        assertThat(HostCheck.missingForProcesses(new Host(root))).isEmpty();
+
+        write("sys/fs/cgroup/memory.max", "2147483648\n");
+        assertThat(HostCheck.missingForProcesses(new Host(root)))
+                .singleElement()
+                .asString()
+                .contains("has 2.0 GiB", "needs 4 GiB");
+    }
+
+    @Test
     void the_warm_pool_needs_a_larger_machine() {
         assertThat(HostCheck.hasRoomForWarmPool(new Host(root))).isFalse();
         write("proc/meminfo", "MemTotal: 16000000 kB\n");

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 final class OwnClusters {
     /** Others are of people, who may end a name with a number as well. */
     private static final Pattern NAME = Pattern.compile(
-            "(?:test|path|adopt|modules|repos|example|first|aside|journeys|aws|bare|down|static|older|upgrade|settings)-(\\d+)");
+            "(?:test|path|adopt|modules|repos|example|first|aside|journeys|aws|bare|down|static|older|upgrade|settings|processes)-(\\d+)");
 
     private OwnClusters() {}
 

@@ -8,6 +8,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.devtools.cluster.ClientIdentity;
 import dev.holdpoint.devtools.cluster.Wait;
+import dev.holdpoint.devtools.node.PodTokens;
 import dev.holdpoint.kubernetes.KubeGrants;
 import dev.holdpoint.kubernetes.runs.KubeRuns;
 import dev.holdpoint.kubernetes.runs.OwnJobs;
@@ -24,7 +25,6 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
-import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -56,8 +56,8 @@ public final class PaperPods {
 
     private static final String NODE = "paper";
     private static final String SYSTEM = "holdpoint-system";
-    /** Seconds: a long run has one cluster for hours. */
-    private static final long HALF_A_DAY = 12 * 3600;
+    /** A long run has one cluster for hours. */
+    private static final Duration HALF_A_DAY = Duration.ofHours(12);
 
     private static final Map<String, Quantity> ROOM =
             Map.of("cpu", new Quantity("1k"), "memory", new Quantity("1Ti"), "pods", new Quantity("1k"));
@@ -268,7 +268,7 @@ public final class PaperPods {
         // The authorizer of nodes hears of a new pod a moment later than whoever made it.
         Wait.until("the node may ask for the pod's token", SOON, () -> {
             try {
-                token.set(request(pod, audiences));
+                token.set(PodTokens.request(node(pod), pod, HALF_A_DAY, List.of(audiences)));
                 return true;
             } catch (KubernetesClientException e) {
                 if (!e.getMessage().contains("no relationship found")) {
@@ -278,27 +278,6 @@ public final class PaperPods {
             }
         });
         return token.get();
-    }
-
-    private String request(Pod pod, String... audiences) {
-        return node(pod)
-                .serviceAccounts()
-                .inNamespace(pod.getMetadata().getNamespace())
-                .withName(pod.getSpec().getServiceAccountName())
-                .tokenRequest(new TokenRequestBuilder()
-                        .withNewSpec()
-                        .withAudiences(audiences)
-                        .withExpirationSeconds(HALF_A_DAY)
-                        .withNewBoundObjectRef()
-                        .withApiVersion("v1")
-                        .withKind("Pod")
-                        .withName(pod.getMetadata().getName())
-                        .withUid(pod.getMetadata().getUid())
-                        .endBoundObjectRef()
-                        .endSpec()
-                        .build())
-                .getStatus()
-                .getToken();
     }
 
     /** The kubelet of the pod's node. */

@@ -120,25 +120,14 @@ class LauncherMachinesTest {
         assertThat(result.exit()).isEqualTo(6);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            darwin24  | echo Ubuntu                     | it needs Linux
-            linux-gnu |                                 | you are not root, and there is no docker on the PATH
-            linux-gnu | exit 1                          | Docker does not answer
-            linux-gnu | echo Docker Desktop             | cannot reach this machine
-            linux-gnu | echo "Ubuntu [name=rootless]"   | cannot reach this machine
-            """)
-    void the_demo_says_at_once_that_it_cannot_run_and_what_can(String system, String docker, String reason) {
-        if (docker != null) {
-            program(path.resolve("docker"), docker);
-        }
-
-        Command.Result result = run(system, "demo");
+    @Test
+    void on_a_mac_the_demo_says_at_once_that_it_cannot_run_and_what_can() {
+        Command.Result result = run(MAC, "demo");
 
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.output())
                 .startsWith("holdpoint: the demo cannot run here")
-                .contains(reason);
+                .contains("it needs Linux");
         assertThat(result.output().lines().map(String::strip).filter(line -> line.startsWith("./holdpoint ")))
                 .isNotEmpty()
                 .allSatisfy(line -> assertThat(ROOT.resolve(line.split(" ")[2])).exists());
@@ -147,9 +136,8 @@ class LauncherMachinesTest {
 
     @ParameterizedTest
     @CsvSource({"0", "1000"})
-    void root_and_a_user_of_docker_engine_get_past_that_check(int user) {
+    void root_and_an_ordinary_user_on_linux_get_past_that_check(int user) {
         program(path.resolve("id"), "echo " + user);
-        program(path.resolve("docker"), "echo 'Ubuntu 24.04 [name=apparmor]'");
 
         assertThat(run(LINUX, "demo").output())
                 .doesNotContain("cannot run here")

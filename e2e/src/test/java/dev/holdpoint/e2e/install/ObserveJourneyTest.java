@@ -66,14 +66,14 @@ class ObserveJourneyTest {
                 .ifPresent(why -> abort(why));
         FirstDay day = new FirstDay(ROOT, cache, EmptyCluster.NAME, progress);
         try (EmptyCluster empty = EmptyCluster.start(day);
-                S3Client client = s3(FakeAws.endpoint(empty.cluster().nodeAddress()))) {
+                S3Client client = s3(FakeAws.endpoint(empty.cluster()))) {
             day.install(empty.cluster());
             ada = day.user(empty.cluster());
             browser = day.gitea(empty.cluster()).user("ada");
             forgeAdmin = day.gitea(empty.cluster()).admin();
             s3 = client;
             try {
-                keepTheStateInS3(FakeAws.endpoint(empty.cluster().nodeAddress()));
+                keepTheStateInS3(FakeAws.endpoint(empty.cluster()));
                 observe();
                 thePipelineAppliesTheMerge();
                 cutOver();

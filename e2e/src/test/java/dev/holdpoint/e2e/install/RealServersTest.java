@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.devtools.cluster.Cache;
 import dev.holdpoint.devtools.cluster.Command;
+import dev.holdpoint.devtools.cluster.NodePorts;
 import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.devtools.install.Kubectl;
 import dev.holdpoint.devtools.postgres.PostgresPackage;
@@ -37,7 +38,8 @@ class RealServersTest extends OnSharedInstallation {
         PostgresServer server = new PostgresServer(
                 PostgresPackage.install(cache, progress),
                 installation.folder().resolve("postgres"),
-                site.cluster().nodeAddress());
+                site.cluster().nodeAddress(),
+                NodePorts.POSTGRES);
         server.start(site.guests());
         copyModule("postgresql", server.address());
         admin.applyText(server.secrets(stack));

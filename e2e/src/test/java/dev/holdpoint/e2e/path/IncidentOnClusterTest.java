@@ -58,7 +58,7 @@ final class IncidentOnClusterTest {
         assumeTrue(search instanceof FakeAws.Search.Found, search::toString);
         FakeAws aws = ((FakeAws.Search.Found) search).aws();
         place = TestInstallation.on(InstalledCluster.on(aws));
-        inventory = new Inventory(aws.moto(), FakeAws.endpoint(place.cluster().nodeAddress()));
+        inventory = new Inventory(aws.moto(), FakeAws.endpoint(place.cluster()));
         assertThat(inventory.list()).doesNotContain("database", "snapshot", "bucket");
 
         place.ask(Asks.replace(ESTATE, estate(), ANYTHING));

@@ -45,7 +45,7 @@ final class SampleServers implements AutoCloseable {
         String cluster = place.installed().name();
         String address = place.cluster().nodeAddress();
         moto.start(new Daemons(cache.folder("clusters", cluster, "guests")), address, FakeAws.PORT);
-        aws = FakeAws.endpoint(address);
+        aws = "http://" + address + ":" + FakeAws.PORT;
         send("s3", "PUT", "/quillfeather-states", "");
         send("s3", "PUT", "/quillfeather-states/depot.tfstate", STATE);
         send("eks", "POST", "/clusters", CLUSTER);
