@@ -248,7 +248,7 @@ final class Commands {
                 () -> new RunCommand(() -> new PodDependencies(System.getenv())));
         String providers = "Downloads and verifies providers; runs in the cluster.";
         list(Group.PODS, "provider-cache", providers, () -> {
-            CommandSpec spec = CommandSpec.wrapWithoutInspection(new ProviderCacheCommand());
+            CommandSpec spec = CommandSpec.wrapWithoutInspection(new ProviderCacheCommand(PodLayout.POD));
             spec.usageMessage().description(providers);
             return spec;
         });

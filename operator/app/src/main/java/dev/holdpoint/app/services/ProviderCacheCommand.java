@@ -23,7 +23,7 @@ public final class ProviderCacheCommand implements Callable<Integer> {
 
     private final PodLayout layout;
 
-    /** Only the Deployments start it, so it has no options and is not in the list of commands. */
+    /** Only the Deployments start it, so it has no options. */
     public ProviderCacheCommand(PodLayout layout) {
         this.layout = layout;
     }
