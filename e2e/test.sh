@@ -100,6 +100,8 @@ tests_are_built() {
   ! changed_since "$tests_stamp" && [ -z "$(find "$here"/{crds,e2e/pom.xml,e2e/src} -newer "$tests_stamp" -print -quit)" ]
 }
 
+build_tests() { tests_are_built || play_whole_build package -Dholdpoint.quick -DskipTests; }
+
 # Takes a PART of the integration tests (see pom.xml) and its NICENESS.
 play_part() {
   local part="$1" niceness="$2" status=0
@@ -114,7 +116,7 @@ play_part() {
 # only a little. A pipeline runs both parts, and Ctrl-C reaches both.
 play_integration() {
   local status=0
-  tests_are_built || play_whole_build package -Dholdpoint.quick -DskipTests || return
+  build_tests || return
   { play_part clusters 0 >&3 | play_part others 5; } 3>&1 || status=$?
   cat "$here"/target/test-{clusters,others}.log >>"$here/target/test.log"
   return "$status"
@@ -134,6 +136,7 @@ play_suite() {
     fast) play test -Dholdpoint.quick -Dholdpoint.suite=fast ;;
     release-modules) play test -pl '!e2e' -Dholdpoint.quick -Dholdpoint.suite="$1" ;;
     integration) play_integration ;;
+    demo-anywhere) build_tests && play test -Dholdpoint.quick -Dholdpoint.suite="$1" -Dholdpoint.part=clusters ;;
     release-run) play verify -Dholdpoint.quick -Dholdpoint.suite="$1" ;;
     *) { [[ "$1" != demo && "$1" != exhaustive-run ]] || play_demo; } && play verify -Dholdpoint.quick -Dholdpoint.full=true -Dholdpoint.suite="$1" ;;
   esac
@@ -270,7 +273,6 @@ run_lint() {
     return
   fi
   [ "$#" = 0 ] || { say "lint takes no arguments, found: $*"; exit 2; }
-  no_system_packages=yes
   find_jdk
   find_maven
   # Unlike a build, Error Prone runs long enough for the optimizing JIT, which .mvn/jvm.config turns off.
