@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Glob;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
@@ -67,7 +68,7 @@ class CatalogSchemaTest {
     private static void compare(ProviderPackage provider, Path folder) throws IOException {
         String name = Path.of(provider.source()).getFileName().toString();
         JsonNode schemas = schemas(provider, folder);
-        Catalog catalog = CatalogFiles.load();
+        Catalog catalog = CatalogFiles.load().inEdition(PolicySpec.LATEST_EDITION);
         List<String> types = catalog.types().stream()
                 .filter(type -> type.startsWith(name + "_"))
                 .toList();

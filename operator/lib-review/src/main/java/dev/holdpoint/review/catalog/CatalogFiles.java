@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,14 +45,19 @@ public final class CatalogFiles {
 
     /** The whole catalog; what it says of a type is read when somebody asks. */
     public static Catalog load() {
-        Map<String, String> lines = new HashMap<>();
+        Map<String, Line> lines = new HashMap<>();
+        Set<String> first = new HashSet<>();
         try (InputStream in = CatalogFiles.class.getResourceAsStream(CatalogBuild.LINES)) {
             if (in == null) {
                 throw new IllegalStateException("the catalog is not in this jar");
             }
-            new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(line -> {
-                int end = line.indexOf(' ');
-                lines.put(line.substring(0, end), line.substring(end + 1));
+            new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(text -> {
+                String[] fields = text.split(" ", 3);
+                Line line = new Line(Integer.parseInt(fields[1]), fields[2]);
+                lines.put(fields[0], line);
+                if (line.edition() == 1) {
+                    first.add(fields[0]);
+                }
             });
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the catalog", e);
@@ -62,13 +68,18 @@ public final class CatalogFiles {
                         type -> read.computeIfAbsent(type, one -> facts(one, lines.get(one))),
                         NestedJson::parse,
                         NestedYaml::parse)
-                .withCloudFormation(new CloudFormationFormat(lines.keySet()));
+                // The type of a template's resource is part of its address, which signed guards name: later entries
+                // must not change it.
+                .withCloudFormation(new CloudFormationFormat(first));
     }
 
-    private static TypeFacts facts(String type, String json) {
-        try (JsonParser parser = JSON.createParser(json)) {
+    /** One type's entry, and the edition that lists it. */
+    record Line(int edition, String json) {}
+
+    private static TypeFacts facts(String type, Line line) {
+        try (JsonParser parser = JSON.createParser(line.json())) {
             parser.nextToken();
-            return facts(parser, type, type);
+            return facts(parser, type, type).from(line.edition());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read what the catalog says of " + type, e);
         }

@@ -111,9 +111,9 @@ public final class EffectivePolicies {
                 : Optional.of(new RecoveryTerms(role[4], Duration.ofHours(spec.maxAgeHours), spec.backupRole != null));
     }
 
-    /** With what the policies add. */
+    /** In the policies' edition, and with what they add. */
     static Catalog catalog(Catalog catalog, List<PolicySpec> policies) {
-        return catalog.with(addends(policies));
+        return catalog.inEdition(edition(policies).number()).with(addends(policies));
     }
 
     private static List<Guard> guards(Map<String, GuardSpec> guards) {

@@ -2,6 +2,7 @@ package dev.holdpoint.review.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.SafeSide;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
@@ -24,7 +25,7 @@ class CatalogPageTest {
     @Test
     void the_page_says_what_the_catalog_says() throws IOException {
         Path page = Path.of(System.getProperty("holdpoint.root"), "docs/reference/catalog.md");
-        Catalog catalog = CatalogFiles.load();
+        Catalog catalog = CatalogFiles.load().inEdition(PolicySpec.LATEST_EDITION);
         assertThat(catalog.types()).hasSizeGreaterThan(PROMISED);
         String text = text(catalog);
         if (System.getProperty("holdpoint.write") != null) {
@@ -49,12 +50,16 @@ class CatalogPageTest {
                 do not come back by applying again. Destroying a type that is not listed requires two approvals.
                 So does updating an attribute of a guarded resource that is [not listed here](what-a-guard-covers.md#unknown-updates).
                 `ChangePolicy.spec.catalog` can add types and tighten these, or you can [add one here](../../CONTRIBUTING.md#add-a-resource-type).
+
+                A type that is marked with an [edition](../policy/policies-and-guards.md#editions) counts as unknown in earlier ones, so guards
+                on `Data` still cover it there. The stricter parts of its entry apply in every edition, and so do the generic checks
+                for exposure and policies.
                 """.formatted(catalog.types().size()));
         providers.forEach((provider, types) -> {
             text.append("\n## ").append(provider).append("\n\n| type | holds | watched |\n|---|---|---|\n");
             types.forEach(facts -> text.append("| `")
                     .append(facts.type())
-                    .append("` | ")
+                    .append(facts.listedLater() ? "` (edition " + facts.edition() + ") | " : "` | ")
                     .append(facts.known() ? facts.holds().word() : "unknown")
                     .append(" | ")
                     .append(watched(facts))

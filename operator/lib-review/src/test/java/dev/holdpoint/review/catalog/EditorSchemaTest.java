@@ -49,7 +49,8 @@ class EditorSchemaTest {
         List<Path> files = files();
         assertThat(files).hasSizeGreaterThan(4);
         for (Path file : files) {
-            assertThat(file).content().startsWith("# yaml-language-server: $schema=schema.json\n");
+            Path schema = file.getParent().relativize(EditorSchema.CATALOG.resolve("schema.json"));
+            assertThat(file).content().startsWith("# yaml-language-server: $schema=" + schema + "\n");
             assertThat(EditorSchema.complaints(EditorSchema.YAML.readTree(file.toFile())))
                     .as(file.toString())
                     .isEmpty();
@@ -149,7 +150,7 @@ class EditorSchemaTest {
     }
 
     private static List<Path> files() throws IOException {
-        try (Stream<Path> all = Files.list(EditorSchema.CATALOG)) {
+        try (Stream<Path> all = Files.walk(EditorSchema.CATALOG)) {
             return all.filter(file -> file.toString().endsWith(".yaml"))
                     .sorted()
                     .toList();

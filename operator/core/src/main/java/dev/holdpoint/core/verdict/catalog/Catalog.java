@@ -26,6 +26,7 @@ public final class Catalog {
     private final Function<String, Optional<Value>> documents;
     private final Function<String, Optional<Value>> templates;
     private final TemplateFormat cloudFormation;
+    private final int edition;
 
     private Catalog(
             Set<String> types,
@@ -33,7 +34,9 @@ public final class Catalog {
             List<Addition> additions,
             Function<String, Optional<Value>> documents,
             Function<String, Optional<Value>> templates,
-            TemplateFormat cloudFormation) {
+            TemplateFormat cloudFormation,
+            int edition) {
+        this.edition = edition;
         this.cloudFormation = cloudFormation;
         this.documents = documents;
         this.templates = templates;
@@ -79,7 +82,7 @@ public final class Catalog {
             Function<String, TypeFacts> known,
             Function<String, Optional<Value>> documents,
             Function<String, Optional<Value>> templates) {
-        return new Catalog(types, known, List.of(), documents, templates, TemplateFormat.NONE);
+        return new Catalog(types, known, List.of(), documents, templates, TemplateFormat.NONE, 1);
     }
 
     /** With what policies add. An addition that names neither type nor address covers nothing. */
@@ -90,12 +93,18 @@ public final class Catalog {
                 all.add(new Addition(addend, addend.pattern()));
             }
         }
-        return new Catalog(types, known, all, documents, templates, cloudFormation);
+        return new Catalog(types, known, all, documents, templates, cloudFormation, edition);
+    }
+
+    /** For policies of this edition; without this, for the first. Types that a later one lists count as unknown. */
+    public Catalog inEdition(int number) {
+        return new Catalog(types, known, additions, documents, templates, cloudFormation, number);
     }
 
     /** The same for one judgement, in which each document is read once however many rules ask for it. */
     public Catalog readingOnce() {
-        return new Catalog(types, known, additions, new ReadOnce(documents), new ReadOnce(templates), cloudFormation);
+        return new Catalog(
+                types, known, additions, new ReadOnce(documents), new ReadOnce(templates), cloudFormation, edition);
     }
 
     /** What is known of a thing of this type at this address. */
@@ -103,10 +112,12 @@ public final class Catalog {
         return tightened(type, address, plain(type, Value.nothing(), Value.nothing()));
     }
 
+    /** A generated type stays unknown in every edition, so it takes nothing from the entries of later editions. */
     private TypeFacts plain(String type, Value before, Value after) {
         return cloudFormation
                 .generated(type)
-                .map(generated -> GeneratedFacts.of(type, generated, this::listed, before, after))
+                .map(generated ->
+                        GeneratedFacts.of(type, generated, name -> listed(name).forGenericChecks(), before, after))
                 .orElseGet(() -> listed(type));
     }
 
@@ -129,7 +140,7 @@ public final class Catalog {
     }
 
     private TypeFacts tightened(String type, String address, TypeFacts plain) {
-        TypeFacts facts = plain;
+        TypeFacts facts = plain.edition() > edition ? plain.beforeItsEdition() : plain;
         for (Addition addition : additions) {
             if (addition.covers(type, address)) {
                 CatalogAddend addend = addition.addend();
@@ -160,7 +171,7 @@ public final class Catalog {
 
     /** The same with CloudFormation's syntax and types. */
     public Catalog withCloudFormation(TemplateFormat format) {
-        return new Catalog(types, known, additions, documents, templates, format);
+        return new Catalog(types, known, additions, documents, templates, format, edition);
     }
 
     public TemplateFormat cloudFormation() {

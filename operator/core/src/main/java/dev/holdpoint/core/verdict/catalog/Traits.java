@@ -111,28 +111,30 @@ public record Traits(
     }
 
     Traits withRoutine(List<String> more) {
-        return more.isEmpty()
-                ? this
-                : new Traits(
-                        exposures,
-                        ingresses,
-                        privileges,
-                        policies,
-                        credential,
-                        backups,
-                        standards,
-                        contents,
-                        settings,
-                        acts,
-                        holders,
-                        serves,
-                        filled,
-                        beyond,
-                        overwrites,
-                        expires,
-                        configures,
-                        grants,
-                        effects.withRoutine(more));
+        return more.isEmpty() ? this : withEffects(effects.withRoutine(more));
+    }
+
+    Traits withEffects(UpdateEffects known) {
+        return new Traits(
+                exposures,
+                ingresses,
+                privileges,
+                policies,
+                credential,
+                backups,
+                standards,
+                contents,
+                settings,
+                acts,
+                holders,
+                serves,
+                filled,
+                beyond,
+                overwrites,
+                expires,
+                configures,
+                grants,
+                known);
     }
 
     /** Blocks that matter and that only somebody's configuration can bring to a new thing. */

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param traits who can reach it, what it lets others do, what it does by itself
  * @param restore how it could come back; empty when it could not
  * @param where attribute path → value → the content of a resource with that value, for types whose instances differ
+ * @param edition the first edition of the policies in which the type counts as known
  */
 public record TypeFacts(
         String type,
@@ -39,7 +40,8 @@ public record TypeFacts(
         List<String> identity,
         Traits traits,
         String restore,
-        Map<String, Map<String, Holds>> where) {
+        Map<String, Map<String, Holds>> where,
+        int edition) {
     /** Names that say by themselves which side protects: providers add attributes to known types as well. */
     private static final Map<Pattern, SafeSide> TELLING = Map.of(
             Pattern.compile(
@@ -73,13 +75,77 @@ public record TypeFacts(
             List<String> identity,
             Traits traits,
             String restore) {
-        this(type, known, holds, Set.of(holds), protections, newVersion, protects, identity, traits, restore, Map.of());
+        this(
+                type,
+                known,
+                holds,
+                Set.of(holds),
+                protections,
+                newVersion,
+                protects,
+                identity,
+                traits,
+                restore,
+                Map.of(),
+                1);
     }
 
     /** The same, where the attributes of a thing tell what it holds. */
     public TypeFacts where(Map<String, Map<String, Holds>> tells) {
         return new TypeFacts(
-                type, known, holds, all, protections, newVersion, protects, identity, traits, restore, tells);
+                type, known, holds, all, protections, newVersion, protects, identity, traits, restore, tells, edition);
+    }
+
+    /** The same entry, listed from this edition. */
+    public TypeFacts from(int first) {
+        return new TypeFacts(
+                type, known, holds, all, protections, newVersion, protects, identity, traits, restore, where, first);
+    }
+
+    /** Whether the type was unknown in an earlier edition. Its entry then adds to the generic checks, and replaces none. */
+    public boolean listedLater() {
+        return edition > 1;
+    }
+
+    /** Whether the type is listed, but counts as unknown in the stack's edition. */
+    public boolean awaitsEdition() {
+        return listedLater() && !known;
+    }
+
+    /** The facts for the checks that infer exposure and policies from names and values. */
+    public TypeFacts forGenericChecks() {
+        return listedLater() ? unknown(type) : this;
+    }
+
+    /** The facts before the entry's edition: an unknown type, with the parts of the entry that tighten. */
+    TypeFacts beforeItsEdition() {
+        Map<String, SafeSide> sides = new LinkedHashMap<>(protections);
+        // A guard exempts updates of an attribute with one safe value. The wrapper judges alike, without that
+        // exemption.
+        sides.replaceAll((path, side) -> side instanceof SafeSide.Only && !isTelling(path)
+                ? new SafeSide.Partly(side, Map.of(), Map.of())
+                : side);
+        // The lift for a credential needs no backup, but that for an unknown type does.
+        Holds kept = holds.stateful() && !traits.credential() ? holds : Holds.NOTHING;
+        Set<Holds> every = new HashSet<>(all);
+        every.add(Holds.NOTHING);
+        return new TypeFacts(
+                type,
+                false,
+                kept,
+                every,
+                sides,
+                false,
+                protects,
+                List.of(),
+                traits.withEffects(traits.effects().harmsOnly()),
+                restore,
+                where,
+                edition);
+    }
+
+    private static boolean isTelling(String name) {
+        return TELLING.keySet().stream().anyMatch(names -> names.matcher(name).matches());
     }
 
     /** What is known of one thing of this type: of what it was and of what it becomes, the heavier counts. */
@@ -109,7 +175,8 @@ public record TypeFacts(
                 identity,
                 traits,
                 heaviest.or(holds) == heaviest ? restore : "",
-                where);
+                where,
+                edition);
     }
 
     private TypeFacts byNames(Value before, Value after) {
@@ -129,7 +196,8 @@ public record TypeFacts(
                 }
             });
         }
-        return new TypeFacts(type, known, holds, all, sides, newVersion, protects, identity, traits, restore, where);
+        return new TypeFacts(
+                type, known, holds, all, sides, newVersion, protects, identity, traits, restore, where, edition);
     }
 
     /** Providers fill in how long they keep what nobody chose, and a new version of one says what it did before. */
@@ -202,6 +270,7 @@ public record TypeFacts(
                 identity,
                 traits.withRoutine(routine),
                 restore,
-                where);
+                where,
+                edition);
     }
 }

@@ -35,6 +35,11 @@ public record UpdateEffects(Set<String> routine, Set<String> watched, List<Disru
         return Stream.concat(routine.stream(), watched.stream()).anyMatch(it -> it.startsWith(path + "."));
     }
 
+    /** Without the attributes whose update a guard exempts. */
+    UpdateEffects harmsOnly() {
+        return new UpdateEffects(Set.of(), Set.of(), disruptions, wipes);
+    }
+
     UpdateEffects withRoutine(List<String> more) {
         Set<String> all = new HashSet<>(routine);
         all.addAll(more);

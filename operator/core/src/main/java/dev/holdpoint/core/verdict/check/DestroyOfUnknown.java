@@ -37,7 +37,11 @@ final class DestroyOfUnknown implements Check {
                         .saw(saw(one))
                         .approvers(
                                 "Find out what a " + type(one) + " stores before you decide.",
-                                "Ask the platform team to add the type to the policy's `catalog`."));
+                                one.facts().awaitsEdition()
+                                        ? "Ask the platform team to sign `edition: "
+                                                + one.facts().edition()
+                                                + "` in the policy, from which the catalog lists this type."
+                                        : "Ask the platform team to add the type to the policy's `catalog`."));
             }
         }
         return found;

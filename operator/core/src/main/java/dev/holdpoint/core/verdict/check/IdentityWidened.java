@@ -161,7 +161,8 @@ final class IdentityWidened implements Check {
     private static boolean isNew(CheckInput seen, ClassifiedChange one) {
         boolean itself =
                 one.action().effect() == Effect.CREATE && one.facts().holds().stateful();
-        return (itself || ReferenceTarget.isOfNew(seen, one))
+        return !one.facts().listedLater()
+                && (itself || ReferenceTarget.isOfNew(seen, one))
                 && one.action().after().bare().at(UNCHECKED).stream()
                         .allMatch(unchecked -> unchecked.isEmpty() || unchecked.equals(new Value.Flag(false)));
     }

@@ -81,7 +81,7 @@ final class NetworkExposure implements Check {
             Map<String, String> exposed = Exposed.of(traits.exposures(), one.stood(), after);
             exposed.entrySet()
                     .removeIf(word -> word.getValue().equals(Exposed.UNKNOWN) && isSomebody(seen, one, word.getKey()));
-            VisibilityKeywords.of(seen.terms().catalog(), one.facts(), before, after)
+            VisibilityKeywords.of(seen.terms().catalog(), one.facts().forGenericChecks(), before, after)
                     .forEach(exposed::putIfAbsent);
             exposed.forEach(
                     (path, value) -> found.add(
@@ -120,7 +120,7 @@ final class NetworkExposure implements Check {
 
     /** What no catalog says is a door, and is called like one. */
     private static List<Finding> byName(ClassifiedChange one, Value before, Value after) {
-        List<String> opened = InferredIngress.opened(one.facts(), before, after).stream()
+        List<String> opened = InferredIngress.opened(one.facts().forGenericChecks(), before, after).stream()
                 .map(path -> "`" + FindingPhrases.place(path) + "`")
                 .toList();
         return opened.isEmpty()

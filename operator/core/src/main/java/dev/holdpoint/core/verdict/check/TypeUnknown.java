@@ -28,10 +28,12 @@ final class TypeUnknown implements Check {
     @Override
     public List<Finding> judge(CheckInput seen) {
         Set<String> types = new TreeSet<>();
+        boolean listed = true;
         for (ClassifiedChange one : seen.classified()) {
             boolean made = one.judgedAs() == Effect.CREATE || one.judgedAs() == Effect.UPDATE;
             if (made && one.action().managed() && !one.facts().known()) {
                 types.add(one.action().type());
+                listed &= one.facts().awaitsEdition();
             }
         }
         return types.isEmpty()
@@ -39,6 +41,9 @@ final class TypeUnknown implements Check {
                 : List.of(RULE.note(Tier.NONE)
                         .saw(Finding.NOT_CHECKED + "risks specific to " + FindingPhrases.list(types)
                                 + " (not in the catalog).")
-                        .platform("Add the types to the policy's `catalog`, with what they store."));
+                        .platform(
+                                listed
+                                        ? "Sign the latest `edition` in the policy, in which the catalog lists these types."
+                                        : "Add the types to the policy's `catalog`, with what they store."));
     }
 }

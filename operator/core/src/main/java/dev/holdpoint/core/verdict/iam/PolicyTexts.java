@@ -123,7 +123,7 @@ public final class PolicyTexts {
 
     /** What the catalog says of an attribute is judged by that. */
     private boolean isRead(String path) {
-        TypeFacts facts = one.facts();
+        TypeFacts facts = one.facts().forGenericChecks();
         boolean kept = facts.known()
                 && (!PLACE.matcher(path).find() || (facts.newVersion() && facts.holds() == Holds.NOTHING));
         return !kept

@@ -66,7 +66,9 @@ public record ClassifiedChange(PlannedAction action, TypeFacts facts, TemplateRo
                 .map(Traits.Ingress::of)
                 .anyMatch(name -> !name.isEmpty() && differs(name));
         boolean nameless = action.effect().isReplace() && facts.identity().isEmpty() && !facts.newVersion();
-        return elsewhere || (FOR_OTHERS.contains(facts.holds()) && (nameless || renamed()));
+        return elsewhere
+                || (facts.listedLater() && action.effect().isReplace())
+                || (FOR_OTHERS.contains(facts.holds()) && (nameless || renamed()));
     }
 
     /** What stood before where it stands afterwards, without marks of what is sensitive. */

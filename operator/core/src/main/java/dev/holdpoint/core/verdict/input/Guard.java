@@ -81,9 +81,10 @@ public record Guard(
     private boolean names(String address, TypeFacts facts) {
         return addresses.stream().anyMatch(pattern -> fitsAddress(pattern, address))
                 || types.stream().anyMatch(pattern -> fits(pattern, facts.type()))
-                || (facts.known()
-                        ? facts.all().stream().anyMatch(holds::contains)
-                        : holds.stream().anyMatch(Holds::stateful));
+                || (!facts.known() && holds.stream().anyMatch(Holds::stateful))
+                || facts.all().stream()
+                        .anyMatch(kind -> holds.contains(kind)
+                                && (facts.known() || (facts.listedLater() && kind != Holds.NOTHING)));
     }
 
     /** Whether one of {@link #addresses} names the thing at an address. */

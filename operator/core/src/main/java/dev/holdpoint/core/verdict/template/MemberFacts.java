@@ -73,6 +73,7 @@ final class MemberFacts {
                                 .toList(),
                         UpdateEffects.NONE),
                 entry.restore(),
-                Map.of());
+                Map.of(),
+                entry.edition());
     }
 }
