@@ -69,7 +69,11 @@ final class LostResources {
         if (one.action().effect() == Effect.FORGET) {
             return "";
         }
-        if (!one.facts().known()) {
+        if (one.facts().awaitsEdition() && !one.facts().holds().stateful()) {
+            return " Its type is in the catalog only from edition "
+                    + one.facts().edition() + " of the policy, so it counts as one that may store data.";
+        }
+        if (!one.facts().known() && !one.facts().awaitsEdition()) {
             return " Its type is not in the catalog, so it may store data.";
         }
         if (one.facts().holds().stateful()) {
