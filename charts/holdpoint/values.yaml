@@ -102,7 +102,7 @@ priorityClassName: ""
 imagePullSecrets: []
 podLabels: {}
 podAnnotations: {}
-# Requests and limits by container, merged with the defaults.
+# Requests and limits by container, merged with the defaults. A request above a default limit raises it.
 resources:
   operator: {}
   attestor: {}

@@ -1,6 +1,7 @@
 {{/* Adds the pod values to a Deployment. Takes the root context and the name of the template that has its manifest. */}}
 {{- define "holdpoint.deployment" -}}
 {{- $ := index . 0 -}}
+{{- include "holdpoint.checkNumbers" $ -}}
 {{- $deployment := include (index . 1) $ | fromYaml -}}
 {{- with $deployment.Error -}}
 {{- fail . -}}
@@ -39,7 +40,7 @@
 {{- $_ := set .resources.requests "ephemeral-storage" $storage -}}
 {{- end -}}
 {{- with get ($.Values.resources | default dict) $key -}}
-{{- $_ := mergeOverwrite $container.resources (deepCopy .) -}}
+{{- include "holdpoint.resources" (list $container.resources . (print "resources." $key)) -}}
 {{- end -}}
 {{- /* The canary and retention talk only to the API server. */ -}}
 {{- if has $key (list "operator" "attestor" "providerCache" "console") -}}

@@ -28,6 +28,9 @@
 
 {{/* The JSON that RunPodSettings.java reads, or nothing if no value is set. */}}
 {{- define "holdpoint.runPods" -}}
+{{- range list "resources" "sidecarResources" -}}
+{{- include "holdpoint.checkResources" (list (get ($.Values.runs | default dict) .) (print "runs." .)) -}}
+{{- end -}}
 {{- $all := dict -}}
 {{- with .Values.imagePullSecrets -}}
 {{- $_ := set $all "imagePullSecrets" . -}}

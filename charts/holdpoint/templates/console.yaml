@@ -18,7 +18,6 @@ kind: Deployment
 metadata:
   name: console
   namespace: holdpoint-console
-  annotations: {helm.sh/resource-policy: keep}
   labels: {app.kubernetes.io/part-of: holdpoint, app.kubernetes.io/name: console}
 spec:
   # The key of the session cookies exists only in the process.
@@ -110,7 +109,7 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: console, namespace: holdpoint-console, annotations: {helm.sh/resource-policy: keep}}
+metadata: {name: console, namespace: holdpoint-console}
 spec:
   selector: {app.kubernetes.io/name: console}
   ports: [{name: http, port: 80, targetPort: http}]

@@ -4,7 +4,7 @@
 # maxUnavailable and percentages do not work for the pods of a Job. Pending and finished pods can always be evicted.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata: {annotations: {helm.sh/resource-policy: keep}, name: holdpoint-applies, namespace: holdpoint-runs-apply}
+metadata: {name: holdpoint-applies, namespace: holdpoint-runs-apply}
 spec:
   minAvailable: 1000
   selector: {matchLabels: {holdpoint.dev/kind: apply}}

@@ -85,7 +85,7 @@ spec:
       message: "holdpoint/R2: A run's holdpoint.dev/ annotations must be well formed, with an IP address as the endpoint. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden
     - expression: |-
-        variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || (c.image in ['{{ join "', '" (prepend .Values.formerImages (required "image: name it by digest" .Values.image)) }}']&& !has(c.command) && c.?args.orValue([])
+        variables.containers.all(c, !(c.name in ['companion', 'render', 'engine-run']) || (c.image in ['{{ join "', '" (prepend (.Values.formerImages | default list) (required "image: name it by digest" .Values.image)) }}']&& !has(c.command) && c.?args.orValue([])
         == ['run', string(variables.kind), '--as', string(c.name == 'engine-run' ? 'wrapper' : c.name)]))
       message: "holdpoint/R2: The containers companion, render and engine-run must use the installed image, by digest, with its standard arguments. Exclude Holdpoint's namespaces from any webhook that changes pods or Jobs, and install the Deployments and the admission policies with the same values."
       reason: Forbidden

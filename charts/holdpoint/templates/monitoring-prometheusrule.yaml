@@ -5,7 +5,6 @@ kind: PrometheusRule
 metadata:
   name: holdpoint
   namespace: holdpoint-system
-  annotations: {helm.sh/resource-policy: keep}
   labels: {{ merge (dict) (.labels | default dict) (dict "app.kubernetes.io/part-of" "holdpoint") | toJson }}
 spec:
   {{- $.Files.Get "monitoring/alerts.yaml" | trim | nindent 2 }}

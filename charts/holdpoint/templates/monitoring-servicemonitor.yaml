@@ -5,7 +5,6 @@ kind: Service
 metadata:
   name: holdpoint-metrics
   namespace: holdpoint-system
-  annotations: {helm.sh/resource-policy: keep}
   labels: {app.kubernetes.io/part-of: holdpoint, app.kubernetes.io/name: holdpoint-metrics}
 spec:
   clusterIP: None
@@ -19,7 +18,6 @@ kind: ServiceMonitor
 metadata:
   name: holdpoint
   namespace: holdpoint-system
-  annotations: {helm.sh/resource-policy: keep}
   labels: {{ merge (dict) (.labels | default dict) (dict "app.kubernetes.io/part-of" "holdpoint") | toJson }}
 spec:
   jobLabel: app.kubernetes.io/part-of

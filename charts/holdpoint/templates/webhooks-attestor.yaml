@@ -3,14 +3,14 @@
 # Optional: lets a forge's webhooks reach the attestor. See docs/install/forges.md.
 apiVersion: v1
 kind: Service
-metadata: {annotations: {helm.sh/resource-policy: keep}, name: attestor-webhooks, namespace: holdpoint-system}
+metadata: {name: attestor-webhooks, namespace: holdpoint-system}
 spec:
   selector: {app.kubernetes.io/name: attestor}
   ports: [{name: http, protocol: TCP, port: 80, targetPort: 8090}]
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata: {annotations: {helm.sh/resource-policy: keep}, name: attestor-webhooks, namespace: holdpoint-system}
+metadata: {name: attestor-webhooks, namespace: holdpoint-system}
 spec:
   podSelector: {matchLabels: {app.kubernetes.io/name: attestor}}
   policyTypes: [Ingress]

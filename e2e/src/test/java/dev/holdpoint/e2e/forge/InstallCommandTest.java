@@ -198,6 +198,11 @@ class InstallCommandTest {
             assertEnds(install(installer), 6, "may not create namespaces");
             admin.applyKustomization(ROOT.resolve("manifests/installer"));
 
+            String values = Files.readString(pc.folder.values());
+            Files.writeString(pc.folder.values(), values + "poling: {seconds: 5}\ntolerations: [{operator: exists}]\n");
+            assertEnds(install(installer), 2, "did you mean polling?", "would refuse the pods of the operator");
+            Files.writeString(pc.folder.values(), values);
+
             String prepared = Files.readString(secrets);
             Files.writeString(
                     secrets,

@@ -305,6 +305,12 @@ class ChartPodValuesTest {
                 "runs: {affinity: {podAffinity: {}}}; podAffinity",
                 "runs: {podLabels: {holdpoint.dev/stack: shop}}; holdpoint.dev/stack",
                 "runs: {resources: {limits: {memory: 2GB}}}; /runs/resources/limits/memory",
+                "runs: {podLabels: {team: Platform Team}}; /runs/podLabels/team",
+                "runs: {podLabels: {job-name: mine}}; job-name",
+                "custodyMegabytes: '10'; write a number from 20 to 999999",
+                "finishedChangeDays: '7'; write a number from 30 to 3650, or 0",
+                "resources: {canary: {requests: {cpu: 1}, limits: {cpu: 900m}}}; resources.canary.requests.cpu (1) is above",
+                "runs: {resources: {requests: {memory: 2Gi}, limits: {memory: 2G}}}; runs.resources.requests.memory (2Gi) is above",
             })
     void a_wrong_value_is_named(String values, String named) throws IOException {
         Command.Result result = helm(values).attempt();

@@ -53,7 +53,9 @@ class ChartTest {
 
     /** In this order: a rule lists images, everything else has one. */
     private static final List<Map.Entry<String, String>> VALUES = List.of(
-            Map.entry("['${image}']", "['{{ join \"', '\" (prepend .Values.formerImages (" + IMAGE + ")) }}']"),
+            Map.entry(
+                    "['${image}']",
+                    "['{{ join \"', '\" (prepend (.Values.formerImages | default list) (" + IMAGE + ")) }}']"),
             Map.entry("${image}", "{{ " + IMAGE + " }}"),
             Map.entry("${pullPolicy}", "{{ .Values.pullPolicy }}"),
             Map.entry("replicas: 2", "replicas: {{ .Values.replicas | default 2 }}"),
@@ -111,13 +113,14 @@ class ChartTest {
                 for (Map.Entry<String, String> value : VALUES) {
                     text = text.replace(value.getKey(), value.getValue());
                 }
-                text = withPodValues(file, kept(text));
+                boolean budget = file.endsWith("disruption-budget.yaml");
+                text = withPodValues(file, budget ? text : kept(text));
                 boolean rule = folder.equals("policies");
                 if (Hardening.OPENINGS.keySet().stream().anyMatch(id -> file.endsWith("holdpoint-" + id + ".yaml"))) {
                     // The binding that depends on the mode is the file's last.
                     text = text.replaceFirst("(?s)^(.*- )Deny\n", "$1" + ACTION + "\n");
                 }
-                String condition = rule ? UNLESS_STATIC : file.endsWith("disruption-budget.yaml") ? WITH_BUDGET : "";
+                String condition = rule ? UNLESS_STATIC : budget ? WITH_BUDGET : "";
                 files.put(
                         "templates/" + file.getFileName(),
                         condition.isEmpty() ? HEADER + text : condition + text + END);
@@ -128,7 +131,7 @@ class ChartTest {
                     .replace("from: []", "from: {{ toJson (.Values.webhooks.from | default list) }}");
             // The parentheses allow values that were saved by a release without this key.
             String condition = "{{- if (.Values.webhooks)." + role + " }}\n";
-            files.put("templates/webhooks-" + role + ".yaml", condition + HEADER + kept(text) + END);
+            files.put("templates/webhooks-" + role + ".yaml", condition + HEADER + text + END);
         }
         return files;
     }
@@ -157,8 +160,8 @@ $1{{- end }}
     }
 
     /**
-     * The installer deletes nothing, and Helm calls an upgrade failed that could not delete what the next chart leaves out: so
-     * it is told to leave all of it there.
+     * Tells Helm never to delete these objects. The installer may delete only those that a value turns off, and Helm fails an
+     * upgrade that cannot delete an object which the next chart leaves out.
      */
     private static String kept(String text) {
         return text.replaceAll("(?m)^metadata: \\{", "metadata: {annotations: {" + KEEP + "}, ")
@@ -293,7 +296,6 @@ $1{{- end }}
                 {"webhooks": {"operator": true, "attestor": true}}""");
         assertThat(both).containsAllEntriesOf(without);
         both.keySet().removeAll(without.keySet());
-        both.values().forEach(ChartTest::takeKeepOff);
         assertThat(both)
                 .isEqualTo(objects(Files.readString(ROOT.resolve("manifests/webhooks/operator.yaml")) + "---\n"
                         + Files.readString(ROOT.resolve("manifests/webhooks/attestor.yaml"))));
@@ -315,8 +317,11 @@ $1{{- end }}
                 .isEqualTo("10.0.0.0/16");
     }
 
-    /** It is on every object, and is all that the chart says besides. */
+    /** The annotation is the chart's only addition. The disruption budget lacks it, because a value turns it off. */
     private static void takeKeepOff(JsonNode object) {
+        if (object.path("kind").asText().equals("PodDisruptionBudget")) {
+            return;
+        }
         ObjectNode metadata = (ObjectNode) object.path("metadata");
         ObjectNode annotations = (ObjectNode) metadata.path("annotations");
         assertThat(annotations.remove("helm.sh/resource-policy"))

@@ -11,9 +11,13 @@ import dev.holdpoint.devtools.image.Images;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The latest release is installed with its own `init` and `install`, and is upgraded while a pull request waits for approval. */
+/**
+ * The latest release is installed with its own `init` and `install`, and is upgraded while a pull request waits for approval.
+ * The upgrade also sets {@code polling.seconds}, whose variable the policies of 0.6.0 deny.
+ */
 class FolderUpgradeTest extends OnEmptyCluster {
     @Test
     void a_change_that_is_open_during_the_upgrade_is_applied() throws IOException {
@@ -40,12 +44,28 @@ class FolderUpgradeTest extends OnEmptyCluster {
             Path values = ada.home().resolve("holdpoint/values.yaml");
             Files.writeString(
                     values,
-                    Files.readString(values).replace(oldImage, image) + "formerImages: [\"" + oldImage + "\"]\n");
+                    Files.readString(values).replace(oldImage, image) + "formerImages: [\"" + oldImage
+                            + "\"]\npolling: {seconds: 5}\n");
             assertThat(ada.type("holdpoint install ~/holdpoint")).contains("0 settings applied", "Holdpoint is ready");
             assertThat(admin.run(
                             "get", "deployments", "-n", "holdpoint-system", "-o", "jsonpath={..containers[*].image}"))
                     .contains(image)
                     .doesNotContain(oldImage);
+            for (String role : List.of("operator", "attestor")) {
+                assertThat(admin.run(
+                                        "get",
+                                        "pods",
+                                        "-n",
+                                        "holdpoint-system",
+                                        "-l",
+                                        "app.kubernetes.io/name=" + role,
+                                        "-o",
+                                        "jsonpath={.items[*].spec.containers[0].env[?(@.name=='HOLDPOINT_POLL_SECONDS')].value}")
+                                .strip()
+                                .split(" ", -1))
+                        .as(role)
+                        .containsOnly("5");
+            }
 
             String round = Inputs.PREVIEW_FORMAT > PreviousRelease.LATEST_PREVIEW_FORMAT ? "round 2" : "round 1";
             awaitComment(open, "Waiting for approval", round);

@@ -177,7 +177,7 @@ final class ArchitectureRules {
                 "the CLI has one runner of programs",
                 inCliOnly("ProgramCall", "java.lang.(ProcessBuilder.*|Runtime.exec)"));
         rules.put("the CLI shares its plain mappers", inCliOnly("Mappers|Outputs", "com.fasterxml.*Mapper.<init>"));
-        rules.put("CEL has one home", home("dev.cel..", "review.cel.."));
+        rules.put("CEL has its homes", home("dev.cel..", "review.cel..", "admission.local"));
         rules.put("Tink has one home", home("com.google.crypto.tink..", "encryption"));
         rules.put("the AWS SDK has one home", home("software.amazon.awssdk..", "encryption.kms..", "aws.."));
         rules.put("the operator SDK has one home", home("io.javaoperatorsdk..", "reconcile..", "app.."));

@@ -1,9 +1,6 @@
 package dev.holdpoint.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,22 +19,6 @@ public final class FieldSchema {
     FieldSchema(JsonNode root, boolean limits) {
         this.root = root;
         this.limits = limits;
-    }
-
-    /** For a record of texts, lists of texts and booleans. Its other components may have any value. */
-    static FieldSchema of(Class<? extends Record> type) {
-        ObjectNode schema = JsonNodeFactory.instance.objectNode().put("type", "object");
-        for (RecordComponent component : type.getRecordComponents()) {
-            ObjectNode field = schema.withObjectProperty("properties").putObject(component.getName());
-            if (component.getType() == List.class) {
-                field.put("type", "array").putObject("items").put("type", "string");
-            } else if (component.getType() == String.class) {
-                field.put("type", "string");
-            } else if (component.getType() == Boolean.class) {
-                field.put("type", "boolean");
-            }
-        }
-        return new FieldSchema(schema, false);
     }
 
     /** See {@link TimeFields#normalize}. */

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Finds the name that a mistyped one was meant to be. */
-final class Misspelling {
+public final class Misspelling {
     private static final int MOST_EDITS = 2;
 
     private Misspelling() {}
 
-    static Optional<String> of(String typed, List<String> names) {
+    public static Optional<String> of(String typed, List<String> names) {
         return names.stream()
                 .filter(name -> Math.abs(name.length() - typed.length()) <= MOST_EDITS)
                 .min(Comparator.comparingInt(name -> edits(typed, name)))

@@ -37,18 +37,6 @@ public final class YamlDocuments {
                         all.stream().map(LocatedDocument::tree).collect(Collectors.toCollection(ArrayList::new))));
     }
 
-    /** Why a file could not be bound to a record, with the line and the field. */
-    public static String whyNot(Class<? extends Record> type, String text) {
-        return switch (located(text)) {
-            case Parsed.Bad<List<LocatedDocument>>(var reason) -> reason;
-            case Parsed.Ok<List<LocatedDocument>>(var all) ->
-                all.stream()
-                        .flatMap(one -> FieldSchema.of(type).problem(one.tree(), "").map(one::explain).stream())
-                        .findFirst()
-                        .orElse("its first document is empty");
-        };
-    }
-
     /** Like {@link #read}, with each object's place in the file. */
     public static Parsed<List<LocatedDocument>> located(String text) {
         List<LocatedDocument> objects = new ArrayList<>();

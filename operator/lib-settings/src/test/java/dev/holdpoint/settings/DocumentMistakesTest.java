@@ -131,14 +131,4 @@ class DocumentMistakesTest {
         assertThat(reason(YamlDocuments.read("[".repeat(1_100) + "]".repeat(1_100))))
                 .contains("nested too deeply");
     }
-
-    record Values(List<String> installers, JsonNode runs) {}
-
-    @Test
-    void a_file_without_a_crd_gets_the_same_messages() {
-        assertThat(YamlDocuments.whyNot(Values.class, "runs: {a: [1]}\ninstallers: ada"))
-                .isEqualTo(
-                        "line 2: installers: expected a list, found a text; for example `installers: [\"ada@example.com\"]`");
-        assertThat(YamlDocuments.whyNot(Values.class, "")).contains("empty");
-    }
 }

@@ -1,6 +1,7 @@
 package dev.holdpoint.admission.policy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
@@ -54,6 +55,41 @@ public final class PolicyText {
         return text
                 + write(inKubeSystem(bindingObject(policy, profile, Hardening.Enforce), "NotIn"))
                 + write(inKubeSystem(cluster, "In"));
+    }
+
+    /** Reads a ValidatingAdmissionPolicy of the API profile that this class wrote, as Helm renders it. */
+    public static AdmissionPolicy read(JsonNode object) {
+        JsonNode spec = object.path("spec");
+        return new AdmissionPolicy(
+                object.at("/metadata/name").asText().replaceFirst("^holdpoint-", ""),
+                object.at("/metadata/annotations/holdpoint.dev~1stops").asText(),
+                texts(spec.at("/matchConstraints/namespaceSelector/matchExpressions/0/values")),
+                spec.at("/matchConstraints/resourceRules")
+                        .valueStream()
+                        .map(rule -> new Resources(
+                                rule.at("/apiGroups/0").asText(),
+                                texts(rule.path("resources")),
+                                texts(rule.path("operations"))))
+                        .toList(),
+                readNamed(spec.path("matchConditions")),
+                readNamed(spec.path("variables")),
+                spec.path("validations")
+                        .valueStream()
+                        .map(one -> new Validation(
+                                one.path("expression").asText(),
+                                one.path("message").asText()))
+                        .toList());
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText).toList();
+    }
+
+    private static List<Named> readNamed(JsonNode list) {
+        return list.valueStream()
+                .map(one -> new Named(
+                        one.path("name").asText(), one.path("expression").asText()))
+                .toList();
     }
 
     private static ObjectNode inKubeSystem(ObjectNode binding, String operator) {

@@ -84,6 +84,7 @@ final class SystemShape {
                 + values.pods().outboundVariable() + " || (!has(e.valueFrom) && ("
                 + "e.name in ['HOLDPOINT_IMAGE_PULL_POLICY', 'HOLDPOINT_STANDBY_STACKS', 'HOLDPOINT_CUSTODY_MEGABYTES',"
                 + " 'HOLDPOINT_CONCURRENT_PLANS', 'HOLDPOINT_FINISHED_CHANGE_DAYS',"
+                + " 'HOLDPOINT_POLL_SECONDS', 'HOLDPOINT_POLL_IDLE_SECONDS', 'HOLDPOINT_POLL_WEBHOOK_SECONDS',"
                 + " 'HOLDPOINT_LOG_LEVEL', 'HOLDPOINT_LOG_FORMAT', 'HOLDPOINT_RUN_PODS', 'MALLOC_ARENA_MAX']"
                 + " || (e.name == 'HOLDPOINT_IMAGE' && e.?value.orValue('') == c.image)"
                 + installed("HOLDPOINT_KEYS", values.keys())

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.holdpoint.admission.local.PolicyEvaluator;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Named;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Resources;
 import dev.holdpoint.admission.policy.AdmissionPolicy.Validation;
@@ -184,14 +185,8 @@ class AbsentFieldsTest {
 
         private int judge(AdmissionPolicy rule, JsonNode asked, String without, SortedSet<String> stumbled) {
             try {
-                return (int) Paper.denied(
-                                rule,
-                                Map.of(
-                                        "request", Paper.value(asked.get("request")),
-                                        "oldObject", Paper.value(asked.get("oldObject")),
-                                        "object", Paper.value(asked.get("object"))))
-                        .count();
-            } catch (AssertionError e) {
+                return (int) Paper.denied(rule, asked).count();
+            } catch (PolicyEvaluator.ExpressionFailure e) {
                 stumbled.add(request.get("operation").asText() + " of "
                         + request.at("/resource/resource").asText() + " without " + without + ": "
                         + e.getCause());

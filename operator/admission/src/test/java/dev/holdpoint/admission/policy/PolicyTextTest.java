@@ -3,6 +3,7 @@ package dev.holdpoint.admission.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,14 @@ class PolicyTextTest {
     private static final Path STATIC = ROOT.resolve("manifests/static/rules/holdpoint.yaml");
     private static final String HEADER = "# Generated from operator/admission. Edit the rules there, then:"
             + " mvn -pl operator/admission -am test -Dtest=PolicyTextTest -Dholdpoint.write\n";
+
+    @Test
+    void a_policy_is_read_as_it_was_written() throws IOException {
+        for (AdmissionPolicy policy : Policies.of(Paper.VALUES)) {
+            assertThat(PolicyText.read(new YAMLMapper().readTree(PolicyText.yaml(policy, Profile.API))))
+                    .isEqualTo(policy);
+        }
+    }
 
     @Test
     void the_committed_manifests_are_what_the_rules_render_to() throws IOException {

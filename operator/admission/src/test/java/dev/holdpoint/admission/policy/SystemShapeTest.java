@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -97,6 +98,23 @@ class SystemShapeTest {
 
         assertThat(born(attestor, "attestor"))
                 .contains("cannot mount a key or a token in the container provider-cache");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HOLDPOINT_POLL_SECONDS, true",
+        "HOLDPOINT_POLL_IDLE_SECONDS, true",
+        "HOLDPOINT_POLL_WEBHOOK_SECONDS, true",
+        "HOLDPOINT_POLL_OTHER, false"
+    })
+    void a_role_may_have_the_variables_for_polling(String name, boolean admitted) throws IOException {
+        JsonNode attestor = deployments().get(1);
+        ((ArrayNode) attestor.at("/spec/template/spec/containers/0/env"))
+                .addObject()
+                .put("name", name)
+                .put("value", "5");
+
+        assertThat(born(attestor, "attestor").isEmpty()).isEqualTo(admitted);
     }
 
     @Test

@@ -2,13 +2,11 @@ package dev.holdpoint.cli.install;
 
 import static dev.holdpoint.cli.ClusterObjects.variable;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.admission.policy.ControlPlaneUsers;
 import dev.holdpoint.admission.policy.Hardening;
 import dev.holdpoint.admission.policy.RuleText;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.EksSession;
-import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.ControlPlaneNames;
 import dev.holdpoint.cli.folder.ChartValues;
@@ -20,8 +18,6 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.VersionInfo;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -162,18 +158,11 @@ record ClusterCheck(KubernetesClient client, ChartValues values, Consumer<String
         return canary.installed()
                 .filter(installed -> installed.image().equals(values.image())
                         && canary.trouble().isEmpty())
-                .filter(installed -> !installed.rules().equals(digest(helm.render(mode.orElse(values.hardening())))))
+                .filter(installed -> !installed
+                        .rules()
+                        .equals(RuleText.digest(helm.render(mode.orElse(values.hardening()))
+                                        .objects())
+                                .hex()))
                 .map(installed -> "the admission policies would change without a new image");
-    }
-
-    private static String digest(String manifests) {
-        try (var documents = Mappers.YAML.readerFor(JsonNode.class).<JsonNode>readValues(manifests)) {
-            return RuleText.digest(documents.readAll().stream()
-                            .filter(JsonNode::isObject)
-                            .toList())
-                    .hex();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Helm printed invalid YAML", e);
-        }
     }
 }

@@ -38,22 +38,22 @@ final class Helm {
     }
 
     /** The chart's manifests. This also validates the values against the chart's schema, and needs no cluster. */
-    String render() {
+    RenderedChart render() {
         return render(List.of());
     }
 
     /** The same with cluster hardening in the given mode. */
-    String render(Hardening mode) {
+    RenderedChart render(Hardening mode) {
         return render(List.of("--set=hardening=" + mode));
     }
 
-    private String render(List<String> more) {
+    private RenderedChart render(List<String> more) {
         ProgramCall.Result result = run(List.of("template"), more);
         if (result.exit() != 0) {
             throw UserError.badInput("the chart does not accept " + values.file() + ":\n"
                     + result.errors().strip());
         }
-        return result.output();
+        return RenderedChart.parse(result.output());
     }
 
     /** @param cluster the flags that select the cluster */

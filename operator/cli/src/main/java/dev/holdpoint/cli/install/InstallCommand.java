@@ -43,9 +43,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "install",
         description = {
-            "Installs or updates Holdpoint from the folder that `holdpoint init` wrote: checks the cluster and the signatures,"
+            "Installs or updates Holdpoint from the folder that `holdpoint init` wrote: checks the values, the cluster and the signatures,"
                     + " installs the chart, creates the Secrets, applies the settings, and waits until all is ready."
-                    + " It then offers to import the states that init found. It is safe to run again, and deletes nothing in the cluster.",
+                    + " It then offers to import the states that init found. It is safe to run again, and deletes only the optional objects that a chart value turns off.",
             "Exit 0 when ready; 2 for bad input; 4 when signatures are missing or an import is refused; 5 when the cluster does not answer;"
                     + " 6 when an administrator must act."
         })
@@ -114,13 +114,14 @@ public final class InstallCommand extends CliCommand {
                         Namespaces.AGENTS)
                 : List.of();
         Helm helm = new Helm(Home.ofLauncher(), values);
-        String chart = helm.render();
+        RenderedChart chart = helm.render();
         if (dryRun) {
-            print(chart, values, agents, settings);
+            new ValuesCheck(values, chart, terminal::note).require();
+            print(chart.text(), values, agents, settings);
             return Exit.DONE;
         }
         try (KubernetesClient client = cluster.client()) {
-            return install(client, helm, values, agents, settings);
+            return install(client, helm, chart, values, agents, settings);
         }
     }
 
@@ -159,10 +160,18 @@ public final class InstallCommand extends CliCommand {
     }
 
     private int install(
-            KubernetesClient client, Helm helm, ChartValues values, List<HasMetadata> agents, FolderSettings inFolder) {
+            KubernetesClient client,
+            Helm helm,
+            RenderedChart chart,
+            ChartValues values,
+            List<HasMetadata> agents,
+            FolderSettings inFolder) {
         ProgressLog log = new ProgressLog(terminal, Duration.ofSeconds(timeout));
         ClusterCheck check = new ClusterCheck(client, values, log::warn);
         log.ok(check.require());
+        new ValuesCheck(values, chart, log::warn).require();
+        new WorkloadCheck(client, values, log::warn).require(chart);
+        log.ok("the new pods are valid, and the new admission policies admit them");
         Home.ofLauncher()
                 .image()
                 .filter(own -> !values.image().endsWith(own.substring(own.indexOf('@') + 1)))
@@ -222,9 +231,11 @@ public final class InstallCommand extends CliCommand {
                 .remember(root)
                 .ifPresent(why -> log.warn(why + "; pass --dir when you lift a guard"));
 
-        log.await(new PodReadiness(client)::obstacle);
+        log.await(new PodReadiness(client, chart)::obstacle);
         log.ok("all pods are ready");
-        new NodeCheck(client, values).roomForApplies().ifPresent(log::warn);
+        new NodeCheck(client, values)
+                .roomForApplies(chart.installation().runPods())
+                .ifPresent(log::warn);
         Set<String> unrecovered = recovery.waiting(client);
         FolderSettings usable = recovery.without(unrecovered);
         Readiness ready = new Readiness(client);

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.install;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.folder.ChartValues;
+import dev.holdpoint.kubernetes.runs.SampleRuns;
 import dev.holdpoint.ports.run.RunLabels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Node;
@@ -20,8 +21,6 @@ import java.util.stream.Stream;
 
 /** Finds out whether the cluster's present nodes can take Holdpoint's pods. An autoscaler may add others, so the results are warnings. */
 record NodeCheck(KubernetesClient client, ChartValues values) {
-    private static final String ENGINE_MEMORY = "3Gi";
-    private static final String SIDECAR_MEMORY = "2Gi";
     private static final double GIB = 1 << 30;
 
     /** A warning for each node selector that matches no node. */
@@ -36,10 +35,13 @@ record NodeCheck(KubernetesClient client, ChartValues values) {
                 .toList();
     }
 
-    /** Plans need far less memory, so without this warning a small cluster would show the problem only after the first approval. */
-    Optional<String> roomForApplies() {
-        long needed = bytes(value("runs.resources.limits.memory").asText(ENGINE_MEMORY))
-                + bytes(value("runs.sidecarResources.limits.memory").asText(SIDECAR_MEMORY));
+    /**
+     * Plans need far less memory, so without this warning a small cluster would show the problem only after the first approval.
+     *
+     * @param runPods the rendered operator's settings for runs
+     */
+    Optional<String> roomForApplies(String runPods) {
+        long needed = SampleRuns.applyMemory(runPods);
         return ClusterObjects.permitted("list the nodes and their pods", () -> mostFree(needed))
                 .filter(free -> free < needed)
                 .map(free -> String.format(
@@ -123,9 +125,5 @@ record NodeCheck(KubernetesClient client, ChartValues values) {
         return quantities.containsKey("memory")
                 ? quantities.get("memory").getNumericalAmount().longValue()
                 : 0;
-    }
-
-    private static long bytes(String quantity) {
-        return new Quantity(quantity).getNumericalAmount().longValue();
     }
 }

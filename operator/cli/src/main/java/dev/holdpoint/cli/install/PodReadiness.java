@@ -2,8 +2,8 @@ package dev.holdpoint.cli.install;
 
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.kubernetes.KubeFailure;
-import dev.holdpoint.kubernetes.Namespaces;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
@@ -11,16 +11,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Says why Holdpoint's pods are not ready, and whether waiting can help. */
-record PodReadiness(KubernetesClient client) {
-    private static final List<String> ROLES = List.of("operator", "attestor", "canary", "retention");
-
+record PodReadiness(KubernetesClient client, RenderedChart chart) {
     /** Helm writes the policies after the Deployments, and the Secrets come later still. Kubernetes retries with pauses. */
     private static final Duration RETRIES = Duration.ofSeconds(90);
 
@@ -32,15 +29,18 @@ record PodReadiness(KubernetesClient client) {
                     + "|authorization failed|no such host|x509|no match for platform|HTTP response to HTTPS)");
 
     Optional<Obstacle> obstacle() {
-        return Obstacle.worst(ROLES.stream().map(this::role));
+        return Obstacle.worst(chart.deployments().stream()
+                .map(one -> role(
+                        one.at("/metadata/namespace").asText(),
+                        one.at("/metadata/name").asText())));
     }
 
-    private Optional<Obstacle> role(String name) {
+    private Optional<Obstacle> role(String namespace, String name) {
         Deployment deployment = KubeFailure.of(
                 "read the Deployment " + name,
                 () -> client.apps()
                         .deployments()
-                        .inNamespace(Namespaces.SYSTEM)
+                        .inNamespace(namespace)
                         .withName(name)
                         .require());
         DeploymentStatus status = Objects.requireNonNullElseGet(deployment.getStatus(), DeploymentStatus::new);
@@ -55,8 +55,9 @@ record PodReadiness(KubernetesClient client) {
             return Optional.empty();
         }
         // Older pods may have the very fault that this run corrects.
-        Optional<Pod> updated =
-                Objects.requireNonNullElse(status.getUpdatedReplicas(), 0) == 0 ? Optional.empty() : newestPod(name);
+        Optional<Pod> updated = Objects.requireNonNullElse(status.getUpdatedReplicas(), 0) == 0
+                ? Optional.empty()
+                : newestPod(namespace, name);
         return status.getConditions().stream()
                 .filter(it -> it.getType().equals("ReplicaFailure"))
                 .map(it -> new Obstacle(
@@ -68,8 +69,8 @@ record PodReadiness(KubernetesClient client) {
                 .or(() -> starting);
     }
 
-    private Optional<Pod> newestPod(String role) {
-        var pods = client.pods().inNamespace(Namespaces.SYSTEM).withLabel("app.kubernetes.io/name", role);
+    private Optional<Pod> newestPod(String namespace, String role) {
+        var pods = client.pods().inNamespace(namespace).withLabel("app.kubernetes.io/name", role);
         // A dedicated installer may not read pods, and gets no details.
         return ClusterObjects.permitted("list the pods of the " + role, pods::list).stream()
                 .flatMap(list -> list.getItems().stream())
@@ -87,14 +88,14 @@ record PodReadiness(KubernetesClient client) {
                 .or(() -> Obstacle.worst(Stream.concat(
                                 pod.getStatus().getInitContainerStatuses().stream(),
                                 pod.getStatus().getContainerStatuses().stream())
-                        .map(it -> container(subject, pod.getMetadata().getName(), it))));
+                        .map(it -> container(subject, pod.getMetadata(), it))));
     }
 
-    private Optional<Obstacle> container(String subject, String pod, ContainerStatus container) {
+    private Optional<Obstacle> container(String subject, ObjectMeta pod, ContainerStatus container) {
         if (container.getRestartCount() >= CRASH_LOOP && container.getState().getRunning() == null) {
             return Optional.of(new Obstacle(
                     subject + " keeps crashing" + lastExit(container) + lastLogLine(pod, container),
-                    "correct the cause that `kubectl logs -n " + Namespaces.SYSTEM + " " + pod + " -c "
+                    "correct the cause that `kubectl logs -n " + pod.getNamespace() + " " + pod.getName() + " -c "
                             + container.getName() + "` shows; Kubernetes restarts the container within five minutes",
                     Duration.ZERO));
         }
@@ -105,7 +106,8 @@ record PodReadiness(KubernetesClient client) {
                     if (BAD_IMAGE.matcher(why).find()) {
                         return new Obstacle(
                                 why,
-                                "correct `image` in values.yaml, or set `imagePullSecrets` for a private registry",
+                                "correct `image` in values.yaml, or for a private registry set `imagePullSecrets` and create that Secret in "
+                                        + pod.getNamespace(),
                                 Duration.ZERO);
                     }
                     return "CreateContainerConfigError".equals(waiting.getReason())
@@ -121,9 +123,9 @@ record PodReadiness(KubernetesClient client) {
                 .orElse("");
     }
 
-    private String lastLogLine(String pod, ContainerStatus container) {
+    private String lastLogLine(ObjectMeta pod, ContainerStatus container) {
         try {
-            String log = client.raw("/api/v1/namespaces/" + Namespaces.SYSTEM + "/pods/" + pod
+            String log = client.raw("/api/v1/namespaces/" + pod.getNamespace() + "/pods/" + pod.getName()
                     + "/log?tailLines=100&container=" + container.getName());
             // The frames of a stack trace are indented.
             return Stream.ofNullable(log)

@@ -1,22 +1,18 @@
 package dev.holdpoint.cli.install;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.holdpoint.admission.policy.ControlPlaneUsers;
-import dev.holdpoint.admission.policy.Hardening;
-import dev.holdpoint.admission.policy.PodValues;
 import dev.holdpoint.admission.policy.PolicyText;
 import dev.holdpoint.admission.policy.PolicyValues;
 import dev.holdpoint.admission.policy.Profile;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.InputFiles;
-import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.settings.FieldProblem;
+import dev.holdpoint.settings.LocatedDocument;
 import dev.holdpoint.settings.YamlDocuments;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,77 +25,56 @@ public final class PoliciesCommand extends CliCommand {
     @Option(
             names = "--profile",
             paramLabel = "api|static",
-            description =
-                    "api: objects for kubectl apply (default); static: a file for the API server's own folder of"
-                            + " admission manifests, which no request can change (Kubernetes 1.36 and newer,%ndocs/security/admission-policies.md#static-profile)")
-    private Profile profile = Profile.API;
+            description = "api: objects for kubectl apply; static: a file for the API server's own folder of"
+                    + " admission manifests, which no request can change (Kubernetes 1.36 and newer,%ndocs/security/admission-policies.md#static-profile)."
+                    + " The default is the profile in --values, or api.")
+    private Profile profile;
 
     @Option(
             names = "--values",
             paramLabel = "FILE",
             description =
-                    "YAML with installers: [USER, …] and agents: [USER, …], exactly as the API server knows them;"
-                            + " images: [NAME@sha256:…] of Holdpoint; rosterPin; joiners: [USER, …] besides Kubernetes that let nodes join; mutators: [NAME, NAME=USER, …], the mutating webhooks that may"
-                            + " touch Holdpoint's pods, which the installer writes, or that USER; keys: secrets, or aws-kms if no key is stored in the cluster; statesKey: the public half of the key that encrypts states;"
-                            + " controllerManagers and schedulers: [USER, …] where the control plane has other names than upstream; hardening: Enforce or Audit; runs, autopilot, proxy and extraCAs as in the chart")
+                    "the chart's values, such as the values.yaml that `holdpoint init` wrote; `images: [NAME@sha256:…]`"
+                            + " may replace image and formerImages")
     private Path values;
-
-    /** The values file. */
-    record Values(
-            List<String> installers,
-            List<String> agents,
-            List<String> images,
-            String rosterPin,
-            List<String> joiners,
-            List<String> mutators,
-            String keys,
-            String statesKey,
-            List<String> controllerManagers,
-            List<String> schedulers,
-            String hardening,
-            JsonNode runs,
-            Boolean autopilot,
-            JsonNode proxy,
-            String extraCAs) {
-        PolicyValues read() {
-            ObjectNode pods =
-                    Mappers.YAML.createObjectNode().put("autopilot", autopilot).put("extraCAs", extraCAs);
-            pods.set("runs", runs);
-            pods.set("proxy", proxy);
-            return new PolicyValues(
-                    Optional.ofNullable(installers).orElse(List.of()),
-                    Optional.ofNullable(agents).orElse(List.of()),
-                    Optional.ofNullable(images).orElse(List.of()),
-                    Optional.ofNullable(rosterPin).orElse(""),
-                    Optional.ofNullable(joiners).orElse(List.of()),
-                    Optional.ofNullable(mutators).orElse(List.of()),
-                    Optional.ofNullable(keys).orElse("secrets"),
-                    Optional.ofNullable(statesKey).orElse(""),
-                    new ControlPlaneUsers(
-                            Optional.ofNullable(controllerManagers).orElse(List.of()),
-                            Optional.ofNullable(schedulers).orElse(List.of())),
-                    Optional.ofNullable(hardening).map(Hardening::parse).orElse(Hardening.Enforce),
-                    PodValues.of(pods));
-        }
-    }
 
     @Override
     protected int run() {
-        String text = values == null ? PolicyText.yaml(PolicyValues.PLACEHOLDERS, profile) : filled();
-        terminal.data(text);
+        terminal.data(
+                values == null
+                        ? PolicyText.yaml(PolicyValues.PLACEHOLDERS, Objects.requireNonNullElse(profile, Profile.API))
+                        : filled());
         return Exit.DONE;
     }
 
     private String filled() {
-        String text = InputFiles.text(values);
+        PolicyValuesReader reader = new PolicyValuesReader(document().tree());
         try {
-            return PolicyText.yaml(
-                    Mappers.YAML.readValue(text, Values.class).read().filled(), profile);
+            PolicyValues read = reader.values();
+            if (read.images().isEmpty()) {
+                terminal.note(values + " names no image, so these policies deny all of Holdpoint's pods.");
+            }
+            return PolicyText.yaml(read, Objects.requireNonNullElseGet(profile, reader::profile));
         } catch (IllegalArgumentException e) {
             throw wrong(e.getMessage());
-        } catch (JsonProcessingException e) {
-            throw wrong(YamlDocuments.whyNot(Values.class, text));
         }
+    }
+
+    /** A misspelt key is refused, because the policies would silently lack its users. */
+    private LocatedDocument document() {
+        List<LocatedDocument> documents =
+                YamlDocuments.located(InputFiles.text(values)).orThrow(this::wrong);
+        if (documents.size() != 1 || !documents.getFirst().tree().isObject()) {
+            throw wrong("expected one YAML document with the chart's values");
+        }
+        LocatedDocument document = documents.getFirst();
+        Optional<FieldProblem> unknown = ChartKeys.unknown(document.tree()).stream()
+                .filter(problem -> !problem.field().equals(PolicyValuesReader.IMAGES))
+                .findFirst();
+        if (unknown.isPresent()) {
+            throw wrong(document.explain(unknown.get()));
+        }
+        return document;
     }
 
     private UserError wrong(String why) {

@@ -7,6 +7,7 @@ import dev.holdpoint.cli.folder.ChartValues;
 import dev.holdpoint.testing.KubeServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,23 +45,26 @@ class NodeCheckTest {
         return new NodeCheck(kube.client(), new ChartValues(Path.of("values.yaml"), new YAMLMapper().readTree(values)));
     }
 
+    private Optional<String> room(String values) throws IOException {
+        NodeCheck check = check(values);
+        return check.roomForApplies(check.values().tree().path("runs").toString());
+    }
+
     @Test
     void the_requests_of_other_pods_count_against_a_node() throws IOException {
         node("a", "amd64", "8Gi", "{}");
         pod("done", "a", "4Gi", "Succeeded", "{}");
         pod("warm", "a", "4Gi", "Running", "{holdpoint.dev/kind: plan}");
         pod("elsewhere", "b", "4Gi", "Running", "{}");
-        assertThat(check("{}").roomForApplies()).isEmpty();
+        assertThat(room("{}")).isEmpty();
 
         pod("shop", "a", "3584Mi", "Running", "{}");
-        assertThat(check("{}").roomForApplies().orElseThrow())
-                .contains("requests 5.0 GiB", "more than 4.5 GiB", "runs.resources");
-        assertThat(check("runs: {resources: {limits: {memory: 1536Mi}}}").roomForApplies())
-                .isEmpty();
-        assertThat(check("runs: {sidecarResources: {limits: {memory: 4Gi}}}")
-                        .roomForApplies()
-                        .orElseThrow())
+        assertThat(room("{}").orElseThrow()).contains("requests 5.0 GiB", "more than 4.5 GiB", "runs.resources");
+        assertThat(room("runs: {resources: {limits: {memory: 1536Mi}}}")).isEmpty();
+        assertThat(room("runs: {sidecarResources: {limits: {memory: 4Gi}}}").orElseThrow())
                 .contains("requests 7.0 GiB");
+        assertThat(room("runs: {resources: {requests: {memory: 6Gi}}}").orElseThrow())
+                .contains("requests 8.0 GiB");
     }
 
     @Test
@@ -70,12 +74,10 @@ class NodeCheckTest {
         node("tainted", "amd64", "64Gi", "{taints: [{key: pool, value: runs, effect: NoSchedule}]}");
         String selector = "nodeSelector: {kubernetes.io/arch: amd64}";
 
-        assertThat(check("runs: {" + selector + "}").roomForApplies()).isPresent();
-        assertThat(check("runs: {" + selector + ", tolerations: [{key: pool, value: other}]}")
-                        .roomForApplies())
+        assertThat(room("runs: {" + selector + "}")).isPresent();
+        assertThat(room("runs: {" + selector + ", tolerations: [{key: pool, value: other}]}"))
                 .isPresent();
-        assertThat(check("runs: {" + selector + ", tolerations: [{key: pool, value: runs}]}")
-                        .roomForApplies())
+        assertThat(room("runs: {" + selector + ", tolerations: [{key: pool, value: runs}]}"))
                 .isEmpty();
     }
 
@@ -96,6 +98,6 @@ class NodeCheckTest {
         kube.whenFailing(request -> 403);
 
         assertThat(check("nodeSelector: {a: b}").selectors()).isEmpty();
-        assertThat(check("{}").roomForApplies()).isEmpty();
+        assertThat(room("{}")).isEmpty();
     }
 }

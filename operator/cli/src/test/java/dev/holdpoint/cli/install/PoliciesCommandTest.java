@@ -2,6 +2,7 @@ package dev.holdpoint.cli.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.testing.ProjectFolders;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -48,6 +49,36 @@ class PoliciesCommandTest {
                 .contains("name: holdpoint-a1.static.k8s.io", "['ada@example.com']")
                 .doesNotContain("${", "name: holdpoint-a1\n");
         assertThat(run("--profile", "other")).isEqualTo(2);
+    }
+
+    @Test
+    void the_charts_values_give_the_same_policies_as_a_list_of_images() throws IOException {
+        String image = "holdpoint@sha256:" + "1".repeat(64);
+        String former = "holdpoint@sha256:" + "2".repeat(64);
+        assertThat(run(
+                        "--profile",
+                        "static",
+                        "--values",
+                        file("installers: [ada]\nimages: [%s, %s]\n".formatted(image, former))))
+                .isZero();
+        String expected = out.toString();
+        out.getBuffer().setLength(0);
+
+        String chart = Files.readString(ProjectFolders.ROOT.resolve("charts/holdpoint/values.yaml"))
+                .replace("image: \"\"", "image: " + image)
+                .replace("formerImages: []", "formerImages: [" + former + "]")
+                .replace("installers: []", "installers: ada")
+                .replace("profile: api", "profile: static");
+        assertThat(run("--values", file(chart))).as(err.toString()).isZero();
+
+        assertThat(out.toString()).isEqualTo(expected).contains("['" + image + "', '" + former + "']");
+        assertThat(err.toString()).isEmpty();
+    }
+
+    @Test
+    void values_without_an_image_get_a_warning() throws IOException {
+        assertThat(run("--values", file("installers: [ada]\n"))).isZero();
+        assertThat(err.toString()).contains("names no image");
     }
 
     @Test

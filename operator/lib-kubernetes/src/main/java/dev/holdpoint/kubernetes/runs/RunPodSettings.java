@@ -50,11 +50,16 @@ record RunPodSettings(
 
     /** @throws Stalled if the installation's JSON has an unknown field or a wrong type */
     static RunPodSettings of(Installation installation) {
-        if (installation.runPods().isEmpty()) {
+        return parse(installation.runPods());
+    }
+
+    /** @param json see {@link Installation#runPods} */
+    static RunPodSettings parse(String json) {
+        if (json.isEmpty()) {
             return NONE;
         }
         try {
-            return new ObjectMapper().readValue(installation.runPods(), RunPodSettings.class);
+            return new ObjectMapper().readValue(json, RunPodSettings.class);
         } catch (JsonProcessingException e) {
             throw new Stalled(
                     Installation.RUN_PODS + " cannot be read: "
@@ -72,12 +77,12 @@ record RunPodSettings(
                 .collect(Collectors.joining("", "runs", ""));
     }
 
-    /** Adds everything but the resources to the Job's pod, and returns the same Job. */
+    /** Adds everything but the resources to the Job's pod, and returns the same Job. Holdpoint's labels and annotations win. */
     Job applyTo(Job job) {
         ObjectMeta metadata = job.getSpec().getTemplate().getMetadata();
-        metadata.setLabels(merged(InjectionOptOut.labels(), merged(podLabels, metadata.getLabels())));
+        metadata.setLabels(merged(podLabels, merged(InjectionOptOut.labels(), metadata.getLabels())));
         metadata.setAnnotations(
-                merged(InjectionOptOut.annotations(), merged(podAnnotations, metadata.getAnnotations())));
+                merged(podAnnotations, merged(InjectionOptOut.annotations(), metadata.getAnnotations())));
         PodSpec pod = job.getSpec().getTemplate().getSpec();
         pod.getNodeSelector().putAll(nodeSelector);
         pod.setAffinity(affinity);

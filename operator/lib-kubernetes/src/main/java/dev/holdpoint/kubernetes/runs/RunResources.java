@@ -86,9 +86,16 @@ final class RunResources {
                 .build();
     }
 
+    /** An installed request raises a default limit, as the chart's {@code _numbers.tpl} does for the Deployments. */
     private static ResourceRequirements merged(ResourceRequirements defaults, ResourceRequirements installed) {
+        Map<String, Quantity> limits = new TreeMap<>(defaults.getLimits());
+        limits.replaceAll(
+                (name, limit) -> Optional.ofNullable(installed.getRequests().get(name))
+                        .filter(asked -> asked.compareTo(limit) > 0)
+                        .orElse(limit));
         return new ResourceRequirementsBuilder(defaults)
                 .addToRequests(installed.getRequests())
+                .addToLimits(limits)
                 .addToLimits(installed.getLimits())
                 .build();
     }

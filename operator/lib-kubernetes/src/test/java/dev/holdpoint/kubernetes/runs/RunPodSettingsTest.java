@@ -115,6 +115,28 @@ class RunPodSettingsTest {
                 .containsEntry("cpu", new Quantity("100m"));
     }
 
+    @ParameterizedTest
+    @EnumSource(RunKind.class)
+    void a_request_above_a_default_limit_raises_the_limit(RunKind kind) {
+        String json = """
+                {"resources": {"requests": {"memory": "6Gi"}}, "sidecarResources": {"requests": {"memory": "6Gi"}}}""";
+        for (String container : List.of("engine-run", "companion")) {
+            ResourceRequirements resources = resources(json, Orders.order(kind), container);
+            assertThat(resources.getRequests()).containsEntry("memory", new Quantity("6Gi"));
+            assertThat(resources.getLimits()).containsEntry("memory", new Quantity("6Gi"));
+        }
+    }
+
+    @Test
+    void the_settings_cannot_undo_the_opt_out_from_a_mesh() {
+        var pod =
+                jobs("""
+                {"podLabels": {"sidecar.istio.io/inject": "true"}, "podAnnotations": {"linkerd.io/inject": "enabled"}}""").of(Orders.order(RunKind.PLAN)).getSpec().getTemplate().getMetadata();
+
+        assertThat(pod.getLabels()).containsEntry("sidecar.istio.io/inject", "false");
+        assertThat(pod.getAnnotations()).containsEntry("linkerd.io/inject", "disabled");
+    }
+
     @Test
     void a_storage_request_of_zero_removes_it_from_every_container() {
         assertThat(containers(

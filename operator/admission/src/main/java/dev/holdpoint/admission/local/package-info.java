@@ -1,0 +1,2 @@
+/** Evaluates admission policies in this process, without an API server. */
+package dev.holdpoint.admission.local;
