@@ -200,7 +200,8 @@ class InstallCommandTest {
 
             String values = Files.readString(pc.folder.values());
             Files.writeString(pc.folder.values(), values + "poling: {seconds: 5}\ntolerations: [{operator: exists}]\n");
-            assertEnds(install(installer), 2, "did you mean polling?", "would refuse the pods of the operator");
+            assertEnds(install(installer), 2, "would refuse the pods of the operator");
+            assertThat(temp.resolve("out")).content().contains("did you mean polling?");
             Files.writeString(pc.folder.values(), values);
 
             String prepared = Files.readString(secrets);
