@@ -17,7 +17,6 @@ aws 5: # in 6
   - aws_dynamodb_global_secondary_index
   - aws_dynamodb_table.warm_throughput
   - aws_ebs_volume_copy
-  - aws_ecr_pull_time_update_exclusion
   - aws_eks_capability
   - aws_eks_cluster.deletion_protection
   - aws_glue_catalog

@@ -40,9 +40,9 @@ aws_appsync_source_api_association: {holds: routing}
 aws_appsync_type: {holds: nothing}
 
 # CloudFront and Global Accelerator
-aws_cloudfront_anycast_ip_list: {holds: network}
+aws_cloudfront_anycast_ip_list: {holds: network, restore: "creating it again; it gets other IP addresses"}
 aws_cloudfront_cache_policy: {holds: routing}
-aws_cloudfront_connection_function: {holds: compute}
+aws_cloudfront_connection_function: {holds: actor}
 aws_cloudfront_connection_group: {holds: routing}
 aws_cloudfront_continuous_deployment_policy: {holds: routing}
 aws_cloudfront_distribution_tenant: {holds: routing}
@@ -59,7 +59,7 @@ aws_cloudfront_response_headers_policy: {holds: routing}
 aws_cloudfront_trust_store: {holds: identity}
 aws_cloudfront_vpc_origin: {holds: network}
 aws_globalaccelerator_cross_account_attachment: {holds: identity, privileges: {principals: {unsafe: "*"}}}
-aws_globalaccelerator_custom_routing_accelerator: {holds: routing}
+aws_globalaccelerator_custom_routing_accelerator: {holds: routing, restore: "creating it again; it gets other IP addresses"}
 aws_globalaccelerator_custom_routing_endpoint_group: {holds: routing}
 aws_globalaccelerator_custom_routing_listener: {holds: routing}
 aws_globalaccelerator_endpoint_group: {holds: routing}
@@ -68,7 +68,7 @@ aws_globalaccelerator_listener: {holds: routing}
 # Route 53 and Cloud Map
 aws_route53_cidr_collection: {holds: routing}
 aws_route53_cidr_location: {holds: routing}
-aws_route53_delegation_set: {holds: routing}
+aws_route53_delegation_set: {holds: routing, restore: "creating it again; it gets other name servers"}
 aws_route53_hosted_zone_dnssec: {holds: nothing, protects: {holds: routing, by: hosted_zone_id}, standards: {signing_status: {safe: SIGNING}}}
 aws_route53_key_signing_key: {holds: nothing, protects: {holds: routing, by: hosted_zone_id}}
 aws_route53_query_log: {holds: nothing}
@@ -115,7 +115,6 @@ aws_sesv2_account_vdm_attributes: {holds: nothing}
 aws_sesv2_configuration_set: {holds: nothing}
 aws_sesv2_configuration_set_event_destination: {holds: nothing}
 aws_sesv2_dedicated_ip_assignment: {holds: routing}
-aws_sesv2_dedicated_ip_pool: {holds: routing}
 aws_sesv2_email_identity: {holds: routing}
 aws_sesv2_email_identity_feedback_attributes: {holds: nothing}
 aws_sesv2_email_identity_mail_from_attributes: {holds: routing}
@@ -126,13 +125,10 @@ aws_sesv2_tenant_resource_association: {holds: nothing}
 aws_applicationinsights_application: {holds: actor}
 aws_autoscaling_notification: {holds: actor}
 aws_backup_vault_notifications: {holds: actor}
-aws_chatbot_slack_channel_configuration: {holds: routing}
-aws_chatbot_teams_channel_configuration: {holds: routing}
+aws_chatbot_slack_channel_configuration: {holds: identity, privileges: {guardrail_policy_arns: {unsafe: "*:policy/*admin*"}}}
+aws_chatbot_teams_channel_configuration: {holds: identity, privileges: {guardrail_policy_arns: {unsafe: "*:policy/*admin*"}}}
 aws_cloudwatch_alarm_mute_rule: {holds: actor}
 aws_cloudwatch_composite_alarm: {holds: actor}
-aws_cloudwatch_contributor_insight_rule: {holds: nothing}
-aws_cloudwatch_contributor_managed_insight_rule: {holds: nothing}
-aws_cloudwatch_log_anomaly_detector: {holds: actor}
 aws_cloudwatch_log_delivery: {holds: actor}
 aws_cloudwatch_log_delivery_destination: {holds: routing}
 aws_cloudwatch_log_delivery_destination_policy: {holds: identity, policies: [delivery_destination_policy]}
@@ -149,8 +145,6 @@ aws_dms_event_subscription: {holds: actor}
 aws_docdb_event_subscription: {holds: actor}
 aws_grafana_role_association: {holds: identity, privileges: {role: {unsafe: ADMIN}}}
 aws_grafana_workspace_saml_configuration: {holds: identity, privileges: {admin_role_values: {unsafe: "*"}}}
-aws_grafana_workspace_service_account: {holds: identity, privileges: {grafana_role: {unsafe: ADMIN}}}
-aws_internetmonitor_monitor: {holds: actor}
 aws_neptune_event_subscription: {holds: actor}
 aws_networkflowmonitor_monitor: {holds: actor}
 aws_networkflowmonitor_scope: {holds: nothing}
@@ -176,7 +170,6 @@ aws_ssmcontacts_contact_channel: {holds: routing}
 aws_ssmcontacts_plan: {holds: routing}
 aws_ssmcontacts_rotation: {holds: routing}
 aws_ssmincidents_response_plan: {holds: actor}
-aws_synthetics_canary: {holds: actor}
 aws_synthetics_group: {holds: nothing}
 aws_synthetics_group_association: {holds: nothing}
 aws_vpc_endpoint_connection_notification: {holds: actor}
@@ -189,11 +182,9 @@ aws_xray_sampling_rule: {holds: nothing}
 aws_account_alternate_contact: {holds: identity}
 aws_bcmdataexports_export: {holds: actor}
 aws_budgets_budget: {holds: actor}
-aws_ce_anomaly_monitor: {holds: actor}
 aws_ce_anomaly_subscription: {holds: actor}
 aws_ce_cost_allocation_tag: {holds: nothing}
 aws_ce_cost_category: {holds: nothing}
-aws_computeoptimizer_enrollment_status: {holds: nothing}
 aws_costoptimizationhub_enrollment_status: {holds: nothing}
 aws_costoptimizationhub_preferences: {holds: nothing}
 aws_cur_report_definition: {holds: actor}
@@ -217,8 +208,6 @@ aws_msk_cluster_policy: {holds: identity, policies: [policy]}
 aws_msk_scram_secret_association: {holds: identity}
 aws_msk_single_scram_secret_association: {holds: identity}
 aws_msk_vpc_connection: {holds: network}
-aws_pipes_pipe: {holds: actor}
-aws_scheduler_schedule_group: {holds: actor}
 aws_schemas_discoverer: {holds: actor}
 aws_schemas_registry_policy: {holds: identity, policies: [policy]}
 aws_sfn_activity: {holds: nothing}
@@ -269,11 +258,11 @@ aws_ec2_transit_gateway_vpc_attachment_accepter: {holds: network}
 aws_eip_domain_name: {holds: routing}
 aws_internet_gateway_attachment: {holds: network}
 aws_nat_gateway_eip_association: {holds: network}
-aws_network_acl_association: {holds: network}
+aws_network_acl_association: {holds: network, protects: {holds: network, by: subnet_id}}
 aws_network_interface_attachment: {holds: network}
 aws_vpc_dhcp_options_association: {holds: network}
 aws_vpc_endpoint_connection_accepter: {holds: network}
-aws_vpc_endpoint_policy: {holds: identity, policies: [policy]}
+aws_vpc_endpoint_policy: {holds: identity, policies: [policy], protects: {holds: network, by: vpc_endpoint_id}}
 aws_vpc_endpoint_private_dns: {holds: network}
 aws_vpc_endpoint_route_table_association: {holds: network}
 aws_vpc_endpoint_security_group_association: {holds: network}
@@ -313,7 +302,7 @@ aws_elb_attachment: {holds: routing}
 aws_lb_cookie_stickiness_policy: {holds: routing}
 aws_lb_ssl_negotiation_policy: {holds: routing}
 aws_lb_trust_store: {holds: identity}
-aws_lb_trust_store_revocation: {holds: identity}
+aws_lb_trust_store_revocation: {holds: identity, protects: {holds: identity, by: trust_store_arn}}
 aws_load_balancer_backend_server_policy: {holds: routing}
 aws_load_balancer_listener_policy: {holds: routing}
 aws_load_balancer_policy: {holds: routing}
@@ -358,21 +347,20 @@ aws_wafv2_regex_pattern_set: {holds: network}
 aws_wafv2_rule_group: {holds: network}
 aws_wafv2_web_acl_logging_configuration: {holds: nothing}
 aws_wafv2_web_acl_rule: {holds: network}
-aws_wafv2_web_acl_rule_group_association: {holds: network}
+aws_wafv2_web_acl_rule_group_association: {holds: network, protects: {holds: network, by: web_acl_arn}}
 
 # security services
-aws_accessanalyzer_analyzer: {holds: actor}
 aws_accessanalyzer_archive_rule: {holds: actor}
-aws_config_config_rule: {holds: actor}
+aws_config_config_rule: {holds: actor, restore: "creating it again; AWS Config deletes its results and evaluates the resources again"}
 aws_config_delivery_channel: {holds: actor}
-aws_config_organization_managed_rule: {holds: actor}
+aws_config_organization_managed_rule: {holds: actor, restore: "creating it again; AWS Config deletes its results and evaluates the resources again"}
 aws_guardduty_detector_feature: {holds: nothing}
 aws_guardduty_ipset: {holds: nothing}
 aws_guardduty_organization_configuration: {holds: nothing}
 aws_guardduty_organization_configuration_feature: {holds: nothing}
 aws_guardduty_publishing_destination: {holds: actor}
 aws_guardduty_threatintelset: {holds: nothing}
-aws_inspector2_filter: {holds: nothing}
+aws_inspector2_filter: {holds: actor, acts: {action: {unsafe: SUPPRESS}}}
 aws_inspector2_organization_configuration: {holds: nothing}
 aws_securityhub_action_target: {holds: actor}
 aws_securityhub_automation_rule: {holds: actor}
@@ -381,10 +369,9 @@ aws_securityhub_insight: {holds: nothing}
 aws_securityhub_organization_configuration: {holds: nothing}
 aws_securityhub_product_subscription: {holds: nothing}
 aws_securityhub_standards_control_association: {holds: nothing}
-aws_securityhub_standards_subscription: {holds: nothing}
 
 # identities
-aws_acmpca_certificate: {holds: identity}
+aws_acmpca_certificate: {holds: identity, restore: "issuing another one; destroying it revokes the certificate permanently"}
 aws_acmpca_certificate_authority_certificate: {holds: identity}
 aws_acmpca_permission: {holds: identity}
 aws_acmpca_policy: {holds: identity, policies: [policy]}
@@ -394,12 +381,9 @@ aws_cognito_identity_provider: {holds: identity}
 aws_cognito_log_delivery_configuration: {holds: nothing}
 aws_cognito_managed_login_branding: {holds: nothing}
 aws_cognito_resource_server: {holds: identity}
-aws_cognito_risk_configuration: {holds: nothing}
-aws_cognito_user_group: {holds: identity}
+aws_cognito_risk_configuration: {holds: nothing, protects: {holds: identity, by: user_pool_id}}
 aws_cognito_user_pool_domain: {holds: routing}
 aws_cognito_user_pool_ui_customization: {holds: nothing}
-aws_identitystore_group: {holds: identity}
-aws_identitystore_user: {holds: identity}
 aws_ram_resource_association: {holds: identity}
 aws_ram_resource_share_accepter: {holds: identity}
 aws_rolesanywhere_profile: {holds: identity, policies: [session_policy]}
@@ -410,7 +394,6 @@ aws_ssoadmin_application_assignment_configuration: {holds: identity}
 aws_ssoadmin_customer_managed_policy_attachment: {holds: identity, privileges: {customer_managed_policy_reference.name: {unsafe: "*admin*"}}}
 aws_ssoadmin_permissions_boundary_attachment: {holds: nothing, protects: {holds: identity, by: permission_set_arn}}
 aws_transfer_access: {holds: identity, policies: [policy]}
-aws_transfer_user: {holds: identity, policies: [policy]}
 
 # builds and images
 aws_amplify_domain_association: {holds: routing}
@@ -424,7 +407,6 @@ aws_codebuild_webhook: {holds: actor}
 aws_codecommit_trigger: {holds: actor}
 aws_codeconnections_connection: {holds: identity}
 aws_codeconnections_host: {holds: identity}
-aws_codedeploy_app: {holds: nothing}
 aws_codedeploy_deployment_config: {holds: nothing}
 aws_codepipeline_custom_action_type: {holds: nothing}
 aws_codepipeline_webhook: {holds: actor}
@@ -432,7 +414,6 @@ aws_codestarconnections_connection: {holds: identity}
 aws_codestarconnections_host: {holds: identity}
 aws_ecr_account_setting: {holds: nothing}
 aws_ecr_pull_through_cache_rule: {holds: routing}
-aws_ecr_pull_time_update_exclusion: {holds: nothing}
 aws_ecr_registry_policy: {holds: identity, policies: [policy]}
 aws_ecr_registry_scanning_configuration: {holds: nothing}
 aws_ecrpublic_repository_policy: {holds: identity, policies: [policy]}
@@ -449,7 +430,6 @@ aws_appconfig_application: {holds: nothing}
 aws_appconfig_configuration_profile: {holds: nothing}
 aws_appconfig_deployment: {holds: nothing, replace: new-version}
 aws_appconfig_deployment_strategy: {holds: nothing}
-aws_appconfig_environment: {holds: nothing}
 aws_appconfig_hosted_configuration_version: {holds: nothing, replace: new-version}
 aws_apprunner_auto_scaling_configuration_version: {holds: nothing}
 aws_apprunner_custom_domain_association: {holds: routing}
@@ -459,8 +439,6 @@ aws_apprunner_vpc_ingress_connection: {holds: network}
 aws_autoscaling_group_tag: {holds: nothing}
 aws_autoscaling_lifecycle_hook: {holds: actor}
 aws_batch_scheduling_policy: {holds: nothing}
-aws_bedrock_guardrail: {holds: nothing}
-aws_bedrock_guardrail_version: {holds: nothing}
 aws_bedrock_inference_profile: {holds: nothing}
 aws_bedrock_model_invocation_logging_configuration: {holds: nothing}
 aws_ec2_capacity_reservation: {holds: compute}
@@ -472,7 +450,6 @@ aws_eks_capability: {holds: compute}
 aws_eks_identity_provider_config: {holds: identity}
 aws_elastic_beanstalk_configuration_template: {holds: nothing}
 aws_lambda_code_signing_config: {holds: nothing}
-aws_lambda_function_event_invoke_config: {holds: nothing}
 aws_lambda_function_recursion_config: {holds: nothing}
 aws_lambda_provisioned_concurrency_config: {holds: nothing}
 aws_lambda_runtime_management_config: {holds: nothing}
@@ -489,26 +466,22 @@ aws_db_instance_role_association: {holds: identity}
 aws_db_proxy_default_target_group: {holds: routing}
 aws_db_proxy_target: {holds: routing}
 aws_dms_replication_subnet_group: {holds: nothing}
-aws_docdb_cluster_parameter_group: {holds: nothing, standards: {parameter: {safe: "with tls=enabled, audit_logs=enabled"}}}
 aws_docdb_subnet_group: {holds: nothing}
-aws_dynamodb_contributor_insights: {holds: nothing}
 aws_dynamodb_global_secondary_index: {holds: nothing, restore: "building it again from the table"}
-aws_elasticache_user: {holds: identity}
+aws_elasticache_user: {holds: identity, privileges: {access_string: {unsafe: "*+@all*"}}}
 aws_elasticache_user_group: {holds: identity}
 aws_elasticache_user_group_association: {holds: identity}
 aws_elasticsearch_domain_saml_options: {holds: identity}
 aws_memorydb_acl: {holds: identity}
 aws_memorydb_subnet_group: {holds: nothing}
-aws_memorydb_user: {holds: identity}
+aws_memorydb_user: {holds: identity, privileges: {access_string: {unsafe: "*+@all*"}}}
 aws_neptune_cluster_endpoint: {holds: routing}
-aws_neptune_cluster_parameter_group: {holds: nothing, standards: {parameter: {safe: "with neptune_enable_audit_log=1"}}}
 aws_neptune_parameter_group: {holds: nothing}
 aws_neptune_subnet_group: {holds: nothing}
 aws_opensearch_authorize_vpc_endpoint_access: {holds: identity, privileges: {account: {unsafe: "*"}}}
 aws_opensearch_domain_saml_options: {holds: identity}
 aws_opensearch_inbound_connection_accepter: {holds: network}
 aws_opensearch_outbound_connection: {holds: network}
-aws_opensearchserverless_access_policy: {holds: identity}
 aws_opensearchserverless_security_config: {holds: identity}
 aws_opensearchserverless_vpc_endpoint: {holds: network}
 aws_rds_cluster_endpoint: {holds: routing}
@@ -521,17 +494,6 @@ aws_redshiftserverless_custom_domain_association: {holds: routing}
 aws_redshiftserverless_usage_limit: {holds: nothing}
 
 # storage
-aws_datasync_location_azure_blob: {holds: routing}
-aws_datasync_location_efs: {holds: routing}
-aws_datasync_location_fsx_lustre_file_system: {holds: routing}
-aws_datasync_location_fsx_ontap_file_system: {holds: routing}
-aws_datasync_location_fsx_openzfs_file_system: {holds: routing}
-aws_datasync_location_fsx_windows_file_system: {holds: routing}
-aws_datasync_location_hdfs: {holds: routing}
-aws_datasync_location_nfs: {holds: routing}
-aws_datasync_location_object_storage: {holds: routing}
-aws_datasync_location_s3: {holds: routing}
-aws_datasync_location_smb: {holds: routing}
 aws_efs_access_point: {holds: identity}
 aws_s3_bucket_accelerate_configuration: {holds: nothing}
 aws_s3_bucket_analytics_configuration: {holds: nothing}
@@ -541,12 +503,10 @@ aws_s3_bucket_request_payment_configuration: {holds: nothing}
 aws_s3control_access_point_policy: {holds: identity, policies: [policy]}
 aws_s3control_bucket_policy: {holds: identity, policies: [policy]}
 aws_s3control_object_lambda_access_point_policy: {holds: identity, policies: [policy]}
-aws_s3control_storage_lens_configuration: {holds: nothing}
 aws_s3tables_table_bucket_policy: {holds: identity, policies: [resource_policy]}
 aws_s3tables_table_policy: {holds: identity, policies: [resource_policy]}
 
 # analytics
-aws_athena_data_catalog: {holds: routing}
 aws_athena_named_query: {holds: nothing}
 aws_athena_prepared_statement: {holds: nothing}
 aws_emr_security_configuration: {holds: nothing}
@@ -558,4 +518,3 @@ aws_glue_partition_index: {holds: nothing}
 aws_glue_resource_policy: {holds: identity, policies: [policy]}
 aws_glue_security_configuration: {holds: nothing}
 aws_glue_user_defined_function: {holds: nothing}
-aws_glue_workflow: {holds: actor}
