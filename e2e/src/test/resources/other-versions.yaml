@@ -30,6 +30,7 @@ aws 5: # in 6
   - aws_odb_cloud_vm_cluster
   - aws_prometheus_query_logging_configuration
   - aws_prometheus_resource_policy
+  - aws_s3_bucket_server_side_encryption_configuration.rule.blocked_encryption_types
   - aws_s3tables_table_bucket_replication
   - aws_s3tables_table_replication
   - aws_s3vectors_index

@@ -24,6 +24,13 @@ aws_db_instance:
     maintenance_window, manage_master_user_password, max_allocated_storage, monitoring_interval, monitoring_role_arn, option_group_name,
     parameter_group_name, password, password_wo_version, performance_insights_enabled, performance_insights_retention_period,
     storage_throughput, storage_type, vpc_security_group_ids]
+  notes:
+    - effect: "the database restarts and drops its connections, during the apply or in its next maintenance window"
+      changes: [instance_class, engine_version, port]
+    - effect: the new parameters take effect only after a restart
+      changes: [parameter_group_name]
+    - effect: "some engines restart, and clients must trust the new certificate authority"
+      changes: [ca_cert_identifier]
 aws_rds_cluster:
   holds: data
   serves: [replication_source_identifier, global_cluster_identifier, snapshot_identifier, s3_import.bucket_name, restore_to_point_in_time.source_cluster_identifier, restore_to_point_in_time.source_cluster_resource_id]
@@ -44,6 +51,9 @@ aws_rds_cluster:
     iam_database_authentication_enabled, iops, manage_master_user_password, master_password, master_password_wo_version,
     monitoring_interval, monitoring_role_arn, performance_insights_enabled, performance_insights_retention_period, preferred_backup_window,
     preferred_maintenance_window, scaling_configuration, serverlessv2_scaling_configuration, storage_type, vpc_security_group_ids]
+  notes:
+    - effect: "the database restarts and drops its connections, during the apply or in its next maintenance window"
+      changes: [db_cluster_instance_class, engine_version, port]
 aws_rds_global_cluster:
   holds: data
   protections: {deletion_protection: {safe: "true"}}
@@ -57,8 +67,13 @@ aws_rds_cluster_instance:
   routine: [
     apply_immediately, auto_minor_version_upgrade, ca_cert_identifier, db_parameter_group_name, engine_version, instance_class,
     monitoring_interval, monitoring_role_arn, performance_insights_enabled, preferred_maintenance_window, promotion_tier]
+  notes:
+    - effect: "the database restarts and drops its connections, during the apply or in its next maintenance window"
+      changes: [instance_class]
+    - effect: "some engines restart, and clients must trust the new certificate authority"
+      changes: [ca_cert_identifier]
 aws_rds_shard_group: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [db_shard_group_identifier]}
-aws_rds_instance_state: {holds: nothing, acts: {state: {unsafe: stopped}}, beyond: "true", identity: [identifier]}
+aws_rds_instance_state: {holds: nothing, acts: {state: {unsafe: stopped}}, effect: "the database stops, and its clients lose their connections", beyond: "true", identity: [identifier]}
 aws_db_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_snapshot_identifier], restore: "a copy of it in another region or account"}
 aws_db_cluster_snapshot: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [db_cluster_snapshot_identifier], restore: "a copy of it in another region or account"}
 aws_rds_cluster_snapshot_copy: {holds: data, exposures: {shared_accounts: {unsafe: "*"}}, identity: [target_db_cluster_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
@@ -82,6 +97,9 @@ aws_docdb_cluster:
     allow_major_version_upgrade, apply_immediately, db_cluster_parameter_group_name, enabled_cloudwatch_logs_exports, engine_version,
     final_snapshot_identifier, manage_master_user_password, master_password, master_password_wo_version, preferred_backup_window,
     preferred_maintenance_window, serverless_v2_scaling_configuration, storage_type, vpc_security_group_ids]
+  notes:
+    - effect: "the database restarts and drops its connections, during the apply or in its next maintenance window"
+      changes: [engine_version]
 aws_docdb_cluster_snapshot: {holds: data, identity: [db_cluster_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
 aws_docdb_global_cluster:
   holds: data
@@ -89,7 +107,12 @@ aws_docdb_global_cluster:
   identity: [global_cluster_identifier]
   restore: a cluster snapshot
   routine: [engine_version]
-aws_docdb_cluster_instance: {holds: compute, identity: [identifier]}
+aws_docdb_cluster_instance:
+  holds: compute
+  identity: [identifier]
+  notes:
+    - effect: "the database restarts and drops its connections, during the apply or in its next maintenance window"
+      changes: [instance_class]
 aws_docdbelastic_cluster: {holds: data, backups: {backup_retention_period: {safe: increasing, floor: 1}}, identity: [name], restore: a snapshot}
 aws_neptune_cluster:
   holds: data
@@ -102,6 +125,9 @@ aws_neptune_cluster:
     allow_major_version_upgrade, apply_immediately, copy_tags_to_snapshot, enable_cloudwatch_logs_exports, engine_version,
     final_snapshot_identifier, neptune_cluster_parameter_group_name, neptune_instance_parameter_group_name, preferred_backup_window,
     preferred_maintenance_window, serverless_v2_scaling_configuration, storage_type, vpc_security_group_ids]
+  notes:
+    - effect: "the database restarts and drops its connections, during the apply or in its next maintenance window"
+      changes: [engine_version]
 aws_neptune_cluster_snapshot: {holds: data, identity: [db_cluster_snapshot_identifier], restore: "nothing; a copy that is deleted is gone"}
 aws_neptune_global_cluster:
   holds: data
@@ -110,14 +136,21 @@ aws_neptune_global_cluster:
   restore: a cluster snapshot
   routine: [engine_version]
 aws_neptunegraph_graph: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [graph_name], restore: a snapshot}
-aws_neptune_cluster_instance: {holds: compute, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [identifier]}
+aws_neptune_cluster_instance:
+  holds: compute
+  exposures: {publicly_accessible: {unsafe: "true"}}
+  identity: [identifier]
+  notes:
+    - effect: "the database restarts and drops its connections, during the apply or in its next maintenance window"
+      changes: [instance_class]
 aws_redshift_cluster:
   holds: data
   serves: [snapshot_identifier, snapshot_arn]
   protections: {encrypted: {safe: "true"}}
   backups: {skip_final_snapshot: {safe: "false"}, automated_snapshot_retention_period: {safe: increasing, floor: 1}}
   exposures: {publicly_accessible: {unsafe: "true"}}
-  acts: {kms_key_id: {unsafe: "*"}, manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  acts: {kms_key_id: {unsafe: "*", effect: "the cluster is encrypted again, and whoever controls that key can make its data unreadable"}, manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  effect: new manual snapshots are deleted after that many days
   identity: [cluster_identifier]
   restore: a cluster snapshot
   expires:
@@ -126,12 +159,15 @@ aws_redshift_cluster:
     allow_version_upgrade, apply_immediately, cluster_parameter_group_name, cluster_type, cluster_version, final_snapshot_identifier,
     maintenance_track_name, manage_master_password, master_password, master_password_wo_version, multi_az, node_type, number_of_nodes,
     preferred_maintenance_window, vpc_security_group_ids]
+  notes:
+    - effect: "the cluster restarts, and cannot be written to during the resize"
+      changes: [node_type, number_of_nodes]
 aws_redshift_endpoint_access: {holds: routing, serves: [cluster_identifier]}
-aws_redshift_cluster_snapshot: {holds: data, acts: {manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_identifier], restore: "nothing; a copy that is deleted is gone", expires: [{after: manual_snapshot_retention_period}]}
+aws_redshift_cluster_snapshot: {holds: data, acts: {manual_snapshot_retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, effect: the snapshot is deleted after that many days, identity: [snapshot_identifier], restore: "nothing; a copy that is deleted is gone", expires: [{after: manual_snapshot_retention_period}]}
 aws_redshift_snapshot_copy: {holds: nothing, protects: {holds: data, by: cluster_identifier}, backups: {retention_period: {safe: increasing, floor: 1}}}
 aws_redshift_data_share_authorization: {holds: identity, exposures: {consumer_identifier: {unsafe: "*"}}}
 aws_redshiftdata_statement: {holds: actor, acts: {sql: {unsafe: "*"}}, beyond: "true", configures: cluster_identifier}
-aws_redshiftserverless_snapshot: {holds: data, acts: {retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [snapshot_name], restore: "nothing; a copy that is deleted is gone", expires: [{after: retention_period}]}
+aws_redshiftserverless_snapshot: {holds: data, acts: {retention_period: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, effect: the snapshot is deleted after that many days, identity: [snapshot_name], restore: "nothing; a copy that is deleted is gone", expires: [{after: retention_period}]}
 aws_redshiftserverless_namespace:
   holds: data
   identity: [namespace_name]
@@ -143,8 +179,9 @@ aws_dynamodb_table:
   protections: {deletion_protection_enabled: {safe: "true"}}
   backups: {point_in_time_recovery.enabled: {safe: "true"}, point_in_time_recovery.recovery_period_in_days: {safe: increasing, floor: 1}, replica.region_name: {safe: unchanged}}
   # Whoever owns the key can take the data away from now on.
-  acts: {ttl.enabled: {unsafe: "true"}, server_side_encryption.kms_key_arn: {unsafe: "*"}}
-  filled: [ttl, point_in_time_recovery, server_side_encryption]
+  acts: {ttl.enabled: {unsafe: "true"}, server_side_encryption.kms_key_arn: {unsafe: "*", effect: whoever controls that key can make the table unreadable}}
+  effect: items are deleted once the time in their TTL attribute has passed
+  filled: [ttl, point_in_time_recovery, server_side_encryption, server_side_encryption.kms_key_arn]
   identity: [name]
   restore: point in time recovery or an on-demand backup, into a new table
   expires:
@@ -153,6 +190,8 @@ aws_dynamodb_table:
   routine: [
     attribute, billing_mode, global_secondary_index, on_demand_throughput, read_capacity, stream_enabled, table_class, warm_throughput,
     write_capacity]
+  hardening:
+    server_side_encryption.enabled: {safe: "true"}
 aws_dynamodb_global_table: {holds: data, identity: [name], restore: "another replica, or a backup"}
 aws_dynamodb_table_replica: {holds: data, protections: {deletion_protection_enabled: {safe: "true"}}, backups: {point_in_time_recovery: {safe: "true"}}, restore: "another replica, or a backup"}
 aws_dynamodb_table_item: {holds: data, restore: "a point in time or a backup of its table, into a new table"}
@@ -170,6 +209,9 @@ aws_elasticache_replication_group:
     apply_immediately, auth_token, auth_token_update_strategy, auto_minor_version_upgrade, engine, engine_version,
     final_snapshot_identifier, log_delivery_configuration, maintenance_window, multi_az_enabled, node_type, notification_topic_arn,
     num_cache_clusters, num_node_groups, parameter_group_name, replicas_per_node_group, security_group_ids, snapshot_window]
+  notes:
+    - effect: "the nodes restart or are exchanged, and clients lose their connections"
+      changes: [node_type, engine_version]
 aws_elasticache_cluster:
   holds: data
   serves: [snapshot_name, snapshot_arns]
@@ -179,6 +221,9 @@ aws_elasticache_cluster:
   routine: [
     apply_immediately, auto_minor_version_upgrade, engine, engine_version, final_snapshot_identifier, log_delivery_configuration,
     maintenance_window, node_type, notification_topic_arn, num_cache_nodes, parameter_group_name, security_group_ids, snapshot_window]
+  notes:
+    - effect: "the nodes restart or are exchanged, and clients lose their connections"
+      changes: [node_type, engine_version]
 aws_elasticache_serverless_cache:
   holds: data
   serves: [snapshot_arns_to_restore]
@@ -198,6 +243,9 @@ aws_memorydb_cluster:
   routine: [
     engine, engine_version, final_snapshot_name, maintenance_window, node_type, num_replicas_per_shard, num_shards, parameter_group_name,
     security_group_ids, snapshot_window, sns_topic_arn]
+  notes:
+    - effect: "the nodes restart or are exchanged, and clients lose their connections"
+      changes: [node_type, engine_version]
 aws_memorydb_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 aws_opensearch_vpc_endpoint: {holds: routing, serves: [domain_arn]}
 aws_opensearch_domain:
@@ -212,9 +260,12 @@ aws_opensearch_domain:
     cluster_config.zone_awareness_config, cluster_config.zone_awareness_enabled, ebs_options.iops, ebs_options.throughput,
     ebs_options.volume_size, ebs_options.volume_type, engine_version, log_publishing_options, off_peak_window_options, snapshot_options,
     software_update_options, vpc_options.security_group_ids]
+  hardening:
+    domain_endpoint_options.tls_security_policy: {safe: Policy-Min-TLS-1-0-2019-07 < Policy-Min-TLS-1-2-2019-07 < Policy-Min-TLS-1-2-PFS-2023-10 < Policy-Min-TLS-1-2-RFC9151-FIPS-2024-08}
+    node_to_node_encryption.enabled: {safe: "true"}
 aws_opensearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
 aws_opensearchserverless_collection: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
-aws_opensearchserverless_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, identity: [name]}
+aws_opensearchserverless_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, effect: documents that are older than the policy allows are deleted, identity: [name]}
 aws_cloudsearch_domain: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
 aws_elasticsearch_domain:
   holds: data
@@ -228,11 +279,15 @@ aws_elasticsearch_domain:
     cluster_config.zone_awareness_config, cluster_config.zone_awareness_enabled, ebs_options.iops, ebs_options.throughput,
     ebs_options.volume_size, ebs_options.volume_type, elasticsearch_version, log_publishing_options, snapshot_options,
     vpc_options.security_group_ids]
+  hardening:
+    domain_endpoint_options.tls_security_policy: {safe: Policy-Min-TLS-1-0-2019-07 < Policy-Min-TLS-1-2-2019-07 < Policy-Min-TLS-1-2-PFS-2023-10 < Policy-Min-TLS-1-2-RFC9151-FIPS-2024-08}
+    node_to_node_encryption.enabled: {safe: "true"}
 aws_elasticsearch_domain_policy: {holds: identity, policies: [access_policies], identity: [domain_name]}
 aws_keyspaces_keyspace: {holds: data, identity: [name]}
 aws_keyspaces_table:
   holds: data
   acts: {default_time_to_live: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  effect: new rows are deleted after that many seconds
   backups: {point_in_time_recovery.status: {safe: ENABLED}}
   identity: [keyspace_name, table_name]
   restore: "a point in time within 35 days, where that was on"
@@ -262,7 +317,8 @@ aws_s3_bucket:
   protections: {force_destroy: {safe: "false"}, versioning.enabled: {safe: "true"}}
   exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}, replication_configuration.rules.destination.bucket: {unsafe: "*"}, grant.uri: {unsafe: ["*/AllUsers", "*/AuthenticatedUsers"]}}
   policies: [policy]
-  acts: {lifecycle_rule.expiration.days: {unsafe: "*"}, lifecycle_rule.expiration.date: {unsafe: "*"}, lifecycle_rule.noncurrent_version_expiration.days: {unsafe: "*"}}
+  acts: {lifecycle_rule.expiration.days: {unsafe: "*"}, lifecycle_rule.expiration.date: {unsafe: "*"}, lifecycle_rule.noncurrent_version_expiration.days: {unsafe: "*", effect: old versions of objects are deleted after that many days}}
+  effect: "matching objects are deleted when they expire, including those that exist today"
   filled: [lifecycle_rule, versioning, replication_configuration, grant]
   identity: [bucket]
   restore: nothing but a replica or a backup; a bucket's name may be taken by others
@@ -284,6 +340,12 @@ aws_s3_bucket:
     acceleration_status, cors_rule, lifecycle_rule.abort_incomplete_multipart_upload_days,
     lifecycle_rule.expiration.expired_object_delete_marker, lifecycle_rule.id, lifecycle_rule.noncurrent_version_transition,
     lifecycle_rule.transition, logging]
+  locks:
+    - effect: "nobody, not even the root user, can delete a new object before its retention period ends"
+      when: {object_lock_configuration.rule.default_retention.mode: COMPLIANCE}
+      changes: [
+        object_lock_configuration.rule.default_retention.mode, object_lock_configuration.rule.default_retention.days,
+        object_lock_configuration.rule.default_retention.years]
 aws_s3_directory_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [bucket], restore: "a copy of its objects elsewhere"}
 aws_s3tables_table_bucket: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
 aws_s3tables_namespace: {holds: data, identity: [namespace], restore: a copy of its objects elsewhere}
@@ -293,7 +355,7 @@ aws_s3tables_table_replication: {holds: nothing, protects: {holds: data, by: tab
 aws_s3vectors_vector_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [vector_bucket_name], restore: "writing its vectors again, from what they were made of"}
 aws_s3vectors_index: {holds: data, identity: [vector_bucket_name, index_name], restore: "writing its vectors again, from what they were made of"}
 aws_s3control_bucket: {holds: data, identity: [bucket], restore: a copy of its objects elsewhere}
-aws_s3control_bucket_lifecycle_configuration: {holds: nothing, acts: {rule.expiration.days: {unsafe: "*"}, rule.expiration.date: {unsafe: "*"}}, identity: [bucket], configures: bucket, expires: [{in: rule, when: {status: [Enabled, absent]}, after: [expiration.days, expiration.date], prefix: filter.prefix, only: filter.tags}]}
+aws_s3control_bucket_lifecycle_configuration: {holds: nothing, acts: {rule.expiration.days: {unsafe: "*"}, rule.expiration.date: {unsafe: "*"}}, effect: "matching objects are deleted when they expire, including those that exist today", identity: [bucket], configures: bucket, expires: [{in: rule, when: {status: [Enabled, absent]}, after: [expiration.days, expiration.date], prefix: filter.prefix, only: filter.tags}]}
 aws_media_store_container: {holds: data, identity: [name], restore: a copy of its objects elsewhere}
 # The next release under a new name is an everyday change, and one that is deleted is a loss.
 aws_s3_object:
@@ -306,6 +368,10 @@ aws_s3_object:
   routine: [
     cache_control, content, content_base64, content_disposition, content_encoding, content_language, content_type, etag, metadata, source,
     source_hash, version_id]
+  locks:
+    - effect: "nobody, not even the root user, can delete this version before that date"
+      when: {object_lock_mode: COMPLIANCE}
+      changes: [object_lock_mode, object_lock_retain_until_date]
 aws_s3_bucket_object:
   holds: data
   replace: new-version
@@ -316,6 +382,10 @@ aws_s3_bucket_object:
   routine: [
     cache_control, content, content_base64, content_disposition, content_encoding, content_language, content_type, etag, metadata, source,
     source_hash, version_id]
+  locks:
+    - effect: "nobody, not even the root user, can delete this version before that date"
+      when: {object_lock_mode: COMPLIANCE}
+      changes: [object_lock_mode, object_lock_retain_until_date]
 aws_s3_object_copy: {holds: data, replace: new-version, overwrites: "true", exposures: {acl: {unsafe: [public-read, public-read-write, authenticated-read]}}, identity: [bucket, key], restore: "copying its source again, where that is still there"}
 aws_s3_bucket_acl:
   holds: nothing
@@ -328,9 +398,10 @@ aws_s3_bucket_lifecycle_configuration:
   acts:
     rule.expiration.days: {unsafe: "*"}
     rule.expiration.date: {unsafe: "*"}
-    rule.noncurrent_version_expiration.noncurrent_days: {unsafe: "*"}
+    rule.noncurrent_version_expiration.noncurrent_days: {unsafe: "*", effect: old versions of objects are deleted after that many days}
     # from there nothing is read before it was restored, which takes hours
-    rule.transition.storage_class: {unsafe: [GLACIER, DEEP_ARCHIVE]}
+    rule.transition.storage_class: {unsafe: [GLACIER, DEEP_ARCHIVE], effect: "matching objects are archived, and must be restored before anyone can read them"}
+  effect: "matching objects are deleted when they expire, including those that exist today"
   identity: [bucket]
   configures: bucket
   expires:
@@ -357,6 +428,11 @@ aws_s3_bucket_object_lock_configuration:
     rule.default_retention.mode: {safe: COMPLIANCE}
     rule.default_retention.days: {safe: increasing, floor: 1}
     rule.default_retention.years: {safe: increasing, floor: 1}
+  locks:
+    - effect: "nobody, not even the root user, can delete a new object before its retention period ends"
+      when: {rule.default_retention.mode: COMPLIANCE}
+      target: bucket
+      changes: [rule.default_retention.mode, rule.default_retention.days, rule.default_retention.years]
 aws_s3_bucket_public_access_block:
   holds: nothing
   protects: {holds: data, by: bucket, resets: "true"}
@@ -365,6 +441,11 @@ aws_s3_bucket_public_access_block:
     block_public_policy: {safe: "true"}
     ignore_public_acls: {safe: "true"}
     restrict_public_buckets: {safe: "true"}
+  notes:
+    - effect: anyone who relies on public access to the bucket loses it
+      to: "true"
+      target: bucket
+      changes: [ignore_public_acls, restrict_public_buckets]
 aws_s3_account_public_access_block: {holds: nothing, protects: {holds: data, by: account_id, resets: "true"}, protections: {block_public_acls: {safe: "true"}, block_public_policy: {safe: "true"}, ignore_public_acls: {safe: "true"}, restrict_public_buckets: {safe: "true"}}}
 # What is written from then on can be read only as long as the owner of the key wants.
 aws_s3_bucket_server_side_encryption_configuration:
@@ -372,8 +453,17 @@ aws_s3_bucket_server_side_encryption_configuration:
   protects: {holds: data, by: bucket}
   standards: {rule.apply_server_side_encryption_by_default.kms_master_key_id: {safe: present}}
   acts: {rule.apply_server_side_encryption_by_default.kms_master_key_id: {unsafe: "*"}}
+  effect: whoever controls that key can make newly written data unreadable
   identity: [bucket]
   routine: [rule.apply_server_side_encryption_by_default.sse_algorithm, rule.bucket_key_enabled]
+  notes:
+    - effect: uploads with a key that the client supplies fail
+      to: SSE-C
+      target: bucket
+      changes: [rule.blocked_encryption_types]
+  hardening:
+    rule.blocked_encryption_types: {safe: SSE-C}
+  filled: [rule.apply_server_side_encryption_by_default.kms_master_key_id, rule.blocked_encryption_types]
 # It protects by a copy, and whoever owns the other bucket reads that.
 aws_s3_bucket_replication_configuration:
   holds: nothing
@@ -384,7 +474,15 @@ aws_s3_bucket_replication_configuration:
 aws_s3_bucket_logging: {holds: nothing, identity: [bucket]}
 aws_s3_bucket_notification: {holds: actor, identity: [bucket]}
 aws_s3_bucket_cors_configuration: {holds: nothing, identity: [bucket]}
-aws_s3_bucket_ownership_controls: {holds: nothing, standards: {rule.object_ownership: {safe: BucketOwnerEnforced}}, identity: [bucket]}
+aws_s3_bucket_ownership_controls:
+  holds: nothing
+  standards: {rule.object_ownership: {safe: BucketOwnerEnforced}}
+  identity: [bucket]
+  notes:
+    - effect: "all access that only an ACL grants ends, and uploads that set another ACL fail"
+      to: BucketOwnerEnforced
+      target: bucket
+      changes: [rule.object_ownership]
 aws_s3_bucket_website_configuration: {holds: routing, identity: [bucket]}
 aws_s3_access_point: {holds: routing, policies: [policy], identity: [name]}
 aws_efs_file_system:
@@ -445,7 +543,14 @@ aws_ami_from_instance: {holds: data, identity: [name], restore: "the Recycle Bin
 aws_ami_launch_permission: {holds: nothing, exposures: {group: {unsafe: all}, account_id: {unsafe: "*"}}}
 aws_snapshot_create_volume_permission: {holds: nothing, exposures: {account_id: {unsafe: "*"}}}
 aws_glacier_vault: {holds: data, policies: [access_policy], identity: [name], restore: a copy of its objects elsewhere}
-aws_glacier_vault_lock: {holds: nothing, protects: {holds: data, by: vault_name}, policies: [policy]}
+aws_glacier_vault_lock:
+  holds: nothing
+  protects: {holds: data, by: vault_name}
+  policies: [policy]
+  locks:
+    - effect: nobody can ever change or remove the vault's lock policy
+      target: vault_name
+      changes: [complete_lock]
 aws_storagegateway_cached_iscsi_volume: {holds: data, identity: [target_name], restore: a snapshot}
 aws_storagegateway_stored_iscsi_volume: {holds: data, identity: [target_name], restore: a snapshot}
 aws_storagegateway_gateway: {holds: data, identity: [gateway_name]}
@@ -458,7 +563,7 @@ aws_ecr_repository:
   routine: [image_scanning_configuration]
 aws_ecr_replication_configuration: {holds: nothing, exposures: {replication_configuration.rule.destination.registry_id: {unsafe: "*"}}}
 aws_ecr_repository_policy: {holds: identity, policies: [policy], identity: [repository]}
-aws_ecr_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, identity: [repository]}
+aws_ecr_lifecycle_policy: {holds: nothing, acts: {policy: {unsafe: "*"}}, effect: "matching images are deleted, even those that are in use", identity: [repository]}
 aws_ecrpublic_repository: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [repository_name], restore: "pushing its images again, where somebody still has them"}
 aws_codecommit_repository: {holds: data, identity: [repository_name], restore: "a clone"}
 aws_codecatalyst_project: {holds: data, identity: [space_name, display_name]}
@@ -488,6 +593,9 @@ aws_msk_cluster:
   routine: [
     broker_node_group_info.instance_type, broker_node_group_info.storage_info, enhanced_monitoring, kafka_version, logging_info,
     number_of_broker_nodes, open_monitoring]
+  notes:
+    - effect: the brokers restart one after another
+      changes: [broker_node_group_info.instance_type, kafka_version]
 aws_msk_serverless_cluster: {holds: data, identity: [cluster_name], restore: "nothing; only those who sent the messages can send them again"}
 aws_msk_topic:
   holds: data
@@ -499,7 +607,7 @@ aws_msk_topic:
     configs.retention.ms, configs.segment.bytes, configs.segment.ms, partition_count]
 aws_kinesisanalyticsv2_application: {holds: data, identity: [name], restore: nothing; an application takes its snapshots along}
 aws_kinesisanalyticsv2_application_snapshot: {holds: data, identity: [application_name, snapshot_name], restore: "nothing; a copy that is deleted is gone"}
-aws_cloudwatch_event_archive: {holds: data, acts: {retention_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [name], restore: "nothing; only those who sent the messages can send them again", expires: [{after: retention_days}, {after: RetentionDays}]}
+aws_cloudwatch_event_archive: {holds: data, acts: {retention_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, effect: older events are deleted, identity: [name], restore: "nothing; only those who sent the messages can send them again", expires: [{after: retention_days}, {after: RetentionDays}]}
 aws_mq_broker:
   holds: data
   exposures: {publicly_accessible: {unsafe: "true"}}
@@ -507,12 +615,16 @@ aws_mq_broker:
   restore: "nothing; only those who sent the messages can send them again"
   routine: [
     apply_immediately, auto_minor_version_upgrade, engine_version, host_instance_type, logs, maintenance_window_start_time, security_groups]
+  notes:
+    - effect: "the broker restarts and drops its connections, during the apply or in its next maintenance window"
+      changes: [host_instance_type, engine_version]
 aws_sqs_queue:
   holds: data
   standards: {kms_master_key_id: {safe: present}}
   backups: {message_retention_seconds: {safe: increasing, floor: 60}}
   policies: [policy]
   acts: {kms_master_key_id: {unsafe: "arn:*"}}
+  effect: whoever controls that key can make newly written data unreadable
   identity: [name]
   restore: "nothing; only those who sent the messages can send them again"
   routine: [
@@ -527,12 +639,13 @@ aws_cloudwatch_log_group:
   protections: {skip_destroy: {safe: "true"}}
   standards: {kms_key_id: {safe: present}}
   acts: {retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  effect: older logs are deleted
   identity: [name]
   restore: "an export or a subscription that was made before"
 aws_cloudwatch_log_stream: {holds: data, identity: [log_group_name, name], restore: "an export or a subscription that was made before"}
 aws_cloudwatch_log_resource_policy: {holds: identity, policies: [policy_document], identity: [policy_name]}
 # Such a destination is there to take the logs of other accounts.
-aws_cloudwatch_log_subscription_filter: {holds: actor, acts: {destination_arn: {unsafe: "arn:*:logs:*"}}, identity: [name]}
+aws_cloudwatch_log_subscription_filter: {holds: actor, acts: {destination_arn: {unsafe: "arn:*:logs:*"}}, effect: "logs are sent to that destination, which may belong to another account", identity: [name]}
 aws_cloudwatch_metric_alarm: {holds: actor, standards: {actions_enabled: {safe: "true"}}, identity: [alarm_name]}
 aws_cloudwatch_dashboard: {holds: nothing, identity: [dashboard_name]}
 aws_cloudtrail:
@@ -541,21 +654,29 @@ aws_cloudtrail:
   protections: {enable_logging: {safe: "true"}, enable_log_file_validation: {safe: "true"}, is_multi_region_trail: {safe: "true"}, include_global_service_events: {safe: "true"}, event_selector.include_management_events: {safe: "true"}, s3_bucket_name: {safe: unchanged}}
 aws_cloudtrail_event_data_store: {holds: data, protections: {termination_protection_enabled: {safe: "true"}}, backups: {retention_period: {safe: increasing, floor: 7}}, identity: [name], restore: "restoring it within seven days"}
 aws_flow_log: {holds: nothing}
-aws_config_retention_configuration: {holds: nothing, acts: {retention_period_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}}
+aws_config_retention_configuration: {holds: nothing, acts: {retention_period_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, effect: older configuration history is deleted}
 aws_config_configuration_recorder: {holds: nothing, standards: {recording_group.all_supported: {safe: "true"}}, identity: [name]}
 aws_config_configuration_recorder_status: {holds: nothing, protections: {is_enabled: {safe: "true"}}, identity: [name]}
-aws_config_remediation_configuration: {holds: actor, acts: {automatic: {unsafe: "true"}}, identity: [config_rule_name]}
+aws_config_remediation_configuration: {holds: actor, acts: {automatic: {unsafe: "true"}}, effect: AWS Config changes noncompliant resources without anyone approving, identity: [config_rule_name]}
 aws_guardduty_detector: {holds: nothing, protections: {enable: {safe: "true"}}}
-aws_guardduty_filter: {holds: actor, acts: {action: {unsafe: ARCHIVE}}, identity: [name]}
+aws_guardduty_filter: {holds: actor, acts: {action: {unsafe: ARCHIVE}}, effect: matching GuardDuty findings are archived and raise no alert, identity: [name]}
 aws_macie2_account: {holds: nothing, standards: {status: {safe: ENABLED}}}
 aws_securityhub_account: {holds: nothing}
-aws_securitylake_data_lake: {holds: nothing, acts: {configuration.lifecycle_configuration.expiration.days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}}
+aws_securitylake_data_lake: {holds: nothing, acts: {configuration.lifecycle_configuration.expiration.days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, effect: older logs are deleted}
 aws_securityhub_standards_control: {holds: nothing, standards: {control_status: {safe: ENABLED}}}
 
 # backups
 aws_backup_vault: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name], restore: copies of its backups in another vault}
 aws_backup_logically_air_gapped_vault: {holds: data, identity: [name], restore: copies of its backups in another vault}
-aws_backup_vault_lock_configuration: {holds: nothing, protects: {holds: data, by: backup_vault_name}, backups: {min_retention_days: {safe: increasing, floor: 1}, max_retention_days: {safe: increasing, floor: 1, absent: forever}}}
+aws_backup_vault_lock_configuration:
+  holds: nothing
+  protects: {holds: data, by: backup_vault_name}
+  backups: {min_retention_days: {safe: increasing, floor: 1}, max_retention_days: {safe: increasing, floor: 1, absent: forever}}
+  locks:
+    - effect: "the lock becomes permanent after its grace period, and nobody can then delete a backup early"
+      when: {changeable_for_days: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
+      target: backup_vault_name
+      changes: [changeable_for_days, min_retention_days]
 aws_backup_vault_policy: {holds: identity, policies: [policy]}
 aws_backup_plan: {holds: nothing, protects: {holds: data, by: name}, backups: {rule.lifecycle.delete_after: {safe: increasing, floor: 1, absent: forever}, rule.enable_continuous_backup: {safe: "true"}, rule.copy_action: {safe: present}, rule.schedule: {safe: unchanged}}}
 aws_backup_selection: {holds: nothing, protects: {holds: data, by: plan_id}, backups: {resources: {safe: unchanged}, selection_tag: {safe: unchanged}}}
@@ -571,8 +692,8 @@ aws_kms_key:
   restore: cancelling the deletion within its window; after it, all that was encrypted with it is lost
   routine: [rotation_period_in_days]
 # On the day of valid_to, KMS deletes what the key is made of.
-aws_kms_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy], restore: cancelling its deletion within the waiting period, expires: [{after: valid_to}]}
-aws_kms_replica_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, policies: [policy], restore: cancelling its deletion within the waiting period, expires: [{after: valid_to}]}
+aws_kms_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, effect: "the key material is deleted on that date, and data encrypted with it becomes unreadable", policies: [policy], restore: cancelling its deletion within the waiting period, expires: [{after: valid_to}]}
+aws_kms_replica_external_key: {holds: keys, protections: {enabled: {safe: "true"}, valid_to: {safe: "not ?*"}}, acts: {valid_to: {unsafe: "?*"}}, effect: "the key material is deleted on that date, and data encrypted with it becomes unreadable", policies: [policy], restore: cancelling its deletion within the waiting period, expires: [{after: valid_to}]}
 aws_kms_custom_key_store: {holds: keys, identity: [custom_key_store_name]}
 aws_paymentcryptography_key: {holds: keys, restore: cancelling its deletion within the waiting period}
 aws_kms_replica_key: {holds: keys, protections: {enabled: {safe: "true"}}, policies: [policy], restore: cancelling its deletion within the waiting period}
@@ -598,6 +719,7 @@ aws_secretsmanager_secret_version:
   identity: [secret_id]
   restore: "its value, where somebody still has it"
   routine: [secret_binary, secret_string, secret_string_wo_version]
+  stable: {arn: secret_id}
 aws_secretsmanager_secret_policy: {holds: identity, policies: [policy]}
 aws_secretsmanager_secret_rotation: {holds: actor}
 aws_ssm_parameter:
@@ -632,13 +754,13 @@ aws_iam_user_policy: {holds: identity, policies: [policy], identity: [user, name
 aws_iam_group_policy: {holds: identity, policies: [policy], identity: [group, name]}
 aws_iam_role_policy_attachment: {holds: identity, privileges: {policy_arn: {unsafe: ["*:policy/*admin*", "*/PowerUserAccess", "*ServicePowerUser", "*FullAccess", "*/job-function/DataScientist", "*/SecretsManagerReadWrite", "*/ReadOnlyAccess", "*/AmazonS3ReadOnlyAccess", "*/AmazonDynamoDBReadOnlyAccess", "*/AmazonSSMReadOnlyAccess"]}}, identity: [role, policy_arn]}
 # All that it does not name is taken from the role, also what no plan shows.
-aws_iam_role_policy_attachments_exclusive: {holds: identity, acts: {policy_arns: {unsafe: ["*", absent]}}, beyond: "true", identity: [role_name]}
-aws_iam_role_policies_exclusive: {holds: identity, acts: {policy_names: {unsafe: ["*", absent]}}, beyond: "true", identity: [role_name]}
-aws_iam_user_policy_attachments_exclusive: {holds: identity, acts: {policy_arns: {unsafe: ["*", absent]}}, beyond: "true", identity: [user_name]}
-aws_iam_user_policies_exclusive: {holds: identity, acts: {policy_names: {unsafe: ["*", absent]}}, beyond: "true", identity: [user_name]}
-aws_iam_group_policy_attachments_exclusive: {holds: identity, acts: {policy_arns: {unsafe: ["*", absent]}}, beyond: "true", identity: [group_name]}
-aws_iam_group_policies_exclusive: {holds: identity, acts: {policy_names: {unsafe: ["*", absent]}}, beyond: "true", identity: [group_name]}
-aws_ssoadmin_managed_policy_attachments_exclusive: {holds: identity, acts: {managed_policy_arns: {unsafe: ["*", absent]}}, beyond: "true", identity: [permission_set_arn]}
+aws_iam_role_policy_attachments_exclusive: {holds: identity, acts: {policy_arns: {unsafe: ["*", absent]}}, effect: "all other policies are detached, including those that no plan shows", beyond: "true", identity: [role_name]}
+aws_iam_role_policies_exclusive: {holds: identity, acts: {policy_names: {unsafe: ["*", absent]}}, effect: "all other inline policies are deleted, including those that no plan shows", beyond: "true", identity: [role_name]}
+aws_iam_user_policy_attachments_exclusive: {holds: identity, acts: {policy_arns: {unsafe: ["*", absent]}}, effect: "all other policies are detached, including those that no plan shows", beyond: "true", identity: [user_name]}
+aws_iam_user_policies_exclusive: {holds: identity, acts: {policy_names: {unsafe: ["*", absent]}}, effect: "all other inline policies are deleted, including those that no plan shows", beyond: "true", identity: [user_name]}
+aws_iam_group_policy_attachments_exclusive: {holds: identity, acts: {policy_arns: {unsafe: ["*", absent]}}, effect: "all other policies are detached, including those that no plan shows", beyond: "true", identity: [group_name]}
+aws_iam_group_policies_exclusive: {holds: identity, acts: {policy_names: {unsafe: ["*", absent]}}, effect: "all other inline policies are deleted, including those that no plan shows", beyond: "true", identity: [group_name]}
+aws_ssoadmin_managed_policy_attachments_exclusive: {holds: identity, acts: {managed_policy_arns: {unsafe: ["*", absent]}}, effect: "all other policies are detached, including those that no plan shows", beyond: "true", identity: [permission_set_arn]}
 aws_iam_user_policy_attachment: {holds: identity, privileges: {policy_arn: {unsafe: ["*:policy/*admin*", "*/PowerUserAccess", "*ServicePowerUser", "*FullAccess", "*/job-function/DataScientist", "*/SecretsManagerReadWrite", "*/ReadOnlyAccess", "*/AmazonS3ReadOnlyAccess", "*/AmazonDynamoDBReadOnlyAccess", "*/AmazonSSMReadOnlyAccess"]}}, identity: [user, policy_arn]}
 aws_iam_group_policy_attachment: {holds: identity, privileges: {policy_arn: {unsafe: ["*:policy/*admin*", "*/PowerUserAccess", "*ServicePowerUser", "*FullAccess", "*/job-function/DataScientist", "*/SecretsManagerReadWrite", "*/ReadOnlyAccess", "*/AmazonS3ReadOnlyAccess", "*/AmazonDynamoDBReadOnlyAccess", "*/AmazonSSMReadOnlyAccess"]}}, identity: [group, policy_arn]}
 # Whoever else has the policy loses it, also who is in no plan.
@@ -678,6 +800,13 @@ aws_cognito_user_pool:
   routine: [
     email_configuration, email_verification_message, email_verification_subject, sms_authentication_message, sms_verification_message,
     verification_message_template]
+  hardening:
+    password_policy.minimum_length: {safe: increasing, floor: 6}
+    password_policy.require_lowercase: {safe: "true"}
+    password_policy.require_numbers: {safe: "true"}
+    password_policy.require_symbols: {safe: "true"}
+    password_policy.require_uppercase: {safe: "true"}
+    software_token_mfa_configuration.enabled: {safe: "true"}
 aws_cognito_user: {holds: identity, identity: [user_pool_id, username]}
 aws_cognito_user_in_group: {holds: identity, privileges: {group_name: {unsafe: "*"}}}
 aws_cognito_user_pool_client: {holds: identity, identity: [name]}
@@ -694,11 +823,11 @@ aws_eip: {holds: network, exposures: {instance: {unsafe: "*"}, network_interface
 aws_eip_association: {holds: network, exposures: {allocation_id: {unsafe: "*"}, public_ip: {unsafe: "*"}}, identity: [instance_id, allocation_id]}
 aws_network_interface: {holds: network}
 aws_network_interface_sg_attachment: {holds: network}
-aws_route: {holds: network, acts: {gateway_id: {unsafe: "igw-*"}}, identity: [route_table_id, destination_cidr_block]}
+aws_route: {holds: network, acts: {gateway_id: {unsafe: "igw-*"}}, effect: traffic for this destination goes to the Internet gateway, identity: [route_table_id, destination_cidr_block]}
 aws_route_table: {holds: network, standards: {route.gateway_id: {safe: "not igw-*"}}}
 # They take over what is there, with all routes and rules that nobody wrote down.
-aws_default_route_table: {holds: network, acts: {default_route_table_id: {unsafe: "*"}}, identity: [default_route_table_id]}
-aws_default_network_acl: {holds: network, acts: {default_network_acl_id: {unsafe: "*"}}, identity: [default_network_acl_id]}
+aws_default_route_table: {holds: network, acts: {default_route_table_id: {unsafe: "*"}}, effect: "the provider removes all existing routes of that table, and keeps only those written here", identity: [default_route_table_id]}
+aws_default_network_acl: {holds: network, acts: {default_network_acl_id: {unsafe: "*"}}, effect: "the provider removes all existing rules of that network ACL, and keeps only those written here", identity: [default_network_acl_id]}
 aws_route_table_association: {holds: network, standards: {route_table_id: {safe: unchanged}}}
 aws_main_route_table_association: {holds: network}
 aws_security_group:
@@ -710,6 +839,9 @@ aws_default_security_group:
   holds: network
   doors: [{in: ingress, sources: [cidr_blocks, ipv6_cidr_blocks], ports: from_port-to_port, protocol: protocol}]
   filled: [ingress]
+  acts: {vpc_id: {unsafe: ["*", absent]}}
+  effect: "the provider removes all existing rules of the network's default security group, and keeps only those written here"
+  identity: [vpc_id]
 aws_security_group_rule:
   holds: network
   replace: new-version
@@ -719,7 +851,7 @@ aws_vpc_security_group_ingress_rule:
   doors: [{sources: [cidr_ipv4, cidr_ipv6], ports: from_port-to_port, protocol: ip_protocol, of: security_group_id}]
 aws_vpc_security_group_egress_rule: {holds: network}
 # All rules that it does not name are taken from the group, also those that no plan shows.
-aws_vpc_security_group_rules_exclusive: {holds: network, acts: {security_group_id: {unsafe: "*"}}, identity: [security_group_id]}
+aws_vpc_security_group_rules_exclusive: {holds: network, acts: {security_group_id: {unsafe: "*"}}, effect: the provider removes all rules of that group that are not listed here, identity: [security_group_id]}
 aws_vpc_block_public_access_options: {holds: nothing, protects: {holds: network, by: id, resets: "true"}, standards: {internet_gateway_block_mode: {safe: not off}}}
 aws_vpc_block_public_access_exclusion: {holds: network, exposures: {internet_gateway_exclusion_mode: {unsafe: allow-bidirectional}}}
 aws_network_acl: {holds: network}
@@ -753,10 +885,10 @@ aws_shield_protection: {holds: nothing, protects: {holds: routing, by: resource_
 aws_route53_zone: {holds: routing, where: {force_destroy: {"true": data}}, protections: {force_destroy: {safe: "false"}}, identity: [name], restore: "writing its records again, and its new name servers into the domain"}
 aws_route53_record: {holds: routing, identity: [zone_id, name, type]}
 # All records that it does not name are taken from the zone, also those that no plan shows.
-aws_route53_records_exclusive: {holds: routing, acts: {zone_id: {unsafe: "*"}}, identity: [zone_id]}
+aws_route53_records_exclusive: {holds: routing, acts: {zone_id: {unsafe: "*"}}, effect: the provider deletes all records of that zone that are not listed here, identity: [zone_id]}
 aws_route53_health_check: {holds: actor}
 # Whoever runs its name servers answers for the whole domain.
-aws_route53domains_registered_domain: {holds: routing, acts: {name_server.name: {unsafe: "*"}}, filled: [name_server], protections: {transfer_lock: {safe: "true"}, auto_renew: {safe: "true"}}, identity: [domain_name]}
+aws_route53domains_registered_domain: {holds: routing, acts: {name_server.name: {unsafe: "*"}}, effect: those name servers answer for the whole domain, filled: [name_server], protections: {transfer_lock: {safe: "true"}, auto_renew: {safe: "true"}}, identity: [domain_name]}
 aws_service_discovery_private_dns_namespace: {holds: routing, identity: [name]}
 aws_service_discovery_service: {holds: routing, identity: [name]}
 aws_lb: {holds: routing, protections: {enable_deletion_protection: {safe: "true"}}, standards: {access_logs.enabled: {safe: "true"}}, exposures: {internal: {unsafe: ["false", absent]}}, identity: [name]}
@@ -793,11 +925,15 @@ aws_instance:
   standards: {metadata_options.http_tokens: {safe: required}, iam_instance_profile: {safe: unchanged}}
   exposures: {associate_public_ip_address: {unsafe: "true"}}
   acts: {instance_initiated_shutdown_behavior: {unsafe: terminate}}
+  effect: a shutdown from inside the server terminates it
   restore: a snapshot of its disks
   routine: [
     instance_type, monitoring, root_block_device.iops, root_block_device.tags, root_block_device.tags_all, root_block_device.throughput,
     root_block_device.volume_size, root_block_device.volume_type, volume_tags, vpc_security_group_ids]
-aws_ec2_instance_state: {holds: nothing, acts: {state: {unsafe: stopped}}, beyond: "true", identity: [instance_id]}
+  notes:
+    - effect: "the server restarts: the provider stops it during the apply, and starts it again"
+      changes: [instance_type, user_data, user_data_base64]
+aws_ec2_instance_state: {holds: nothing, acts: {state: {unsafe: stopped}}, effect: the server stops, beyond: "true", identity: [instance_id]}
 aws_ec2_instance_metadata_defaults: {holds: nothing, protects: {holds: compute, by: id, resets: "true"}, protections: {http_tokens: {safe: required}}}
 aws_spot_instance_request: {holds: compute, exposures: {associate_public_ip_address: {unsafe: "true"}}}
 aws_launch_template: {holds: nothing, replace: new-version, standards: {metadata_options.http_tokens: {safe: required}}, exposures: {network_interfaces.associate_public_ip_address: {unsafe: "true"}}, identity: [name]}
@@ -805,15 +941,15 @@ aws_launch_configuration: {holds: nothing, replace: new-version, exposures: {ass
 aws_placement_group: {holds: nothing, identity: [name]}
 aws_autoscaling_group: {holds: compute, protections: {protect_from_scale_in: {safe: "true"}}, identity: [name]}
 aws_autoscaling_policy: {holds: actor, identity: [name]}
-aws_autoscaling_schedule: {holds: actor, acts: {recurrence: {unsafe: "*"}, start_time: {unsafe: "*"}}, identity: [scheduled_action_name]}
+aws_autoscaling_schedule: {holds: actor, acts: {recurrence: {unsafe: "*"}, start_time: {unsafe: "*"}}, effect: the capacity is changed on that schedule, identity: [scheduled_action_name]}
 aws_appautoscaling_target: {holds: actor}
 aws_appautoscaling_policy: {holds: actor, identity: [name]}
-aws_appautoscaling_scheduled_action: {holds: actor, acts: {schedule: {unsafe: "*"}}, identity: [name]}
+aws_appautoscaling_scheduled_action: {holds: actor, acts: {schedule: {unsafe: "*"}}, effect: the capacity is changed on that schedule, identity: [name]}
 aws_ecs_cluster: {holds: compute, identity: [name]}
 aws_ecs_cluster_capacity_providers: {holds: compute, identity: [cluster_name]}
 aws_ecs_capacity_provider: {holds: compute, identity: [name]}
 aws_ecs_service: {holds: compute, exposures: {network_configuration.assign_public_ip: {unsafe: "true"}}, identity: [cluster, name]}
-aws_ecs_task_definition: {holds: nothing, replace: new-version, standards: {task_role_arn: {safe: unchanged}}, identity: [family]}
+aws_ecs_task_definition: {holds: nothing, replace: new-version, standards: {task_role_arn: {safe: unchanged}}, identity: [family], stable: {arn: family, arn_without_revision: family}}
 aws_eks_cluster:
   holds: data
   protections: {deletion_protection: {safe: "true"}}
@@ -829,15 +965,15 @@ aws_eks_addon: {holds: compute, identity: [cluster_name, addon_name]}
 aws_eks_access_entry: {holds: identity, privileges: {kubernetes_groups: {unsafe: "system:masters"}}, identity: [cluster_name, principal_arn]}
 aws_eks_access_policy_association: {holds: identity, privileges: {policy_arn: {unsafe: ["*Admin*", "*SecretReader*", "*EditPolicy"]}}, identity: [cluster_name, principal_arn]}
 aws_eks_pod_identity_association: {holds: identity}
-aws_lambda_function: {holds: compute, standards: {role: {safe: unchanged}}, identity: [function_name]}
+aws_lambda_function: {holds: compute, standards: {role: {safe: unchanged}}, identity: [function_name], stable: {qualified_arn: function_name}}
 aws_lambda_function_url: {holds: routing, exposures: {authorization_type: {unsafe: NONE}}, identity: [function_name]}
 # Services are let in for each trigger; other accounts and everybody are not.
 aws_lambda_permission: {holds: identity, replace: new-version, identity: [function_name, statement_id], exposures: {principal: {unsafe: ["\\*", "arn:*", "0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}}
 aws_lambda_layer_version_permission: {holds: identity, exposures: {principal: {unsafe: "*"}}}
 aws_lambda_alias: {holds: routing}
-aws_lambda_layer_version: {holds: nothing, replace: new-version, identity: [layer_name]}
+aws_lambda_layer_version: {holds: nothing, replace: new-version, identity: [layer_name], stable: {arn: layer_name, layer_arn: layer_name}}
 aws_lambda_event_source_mapping: {holds: actor}
-aws_batch_job_definition: {holds: nothing, replace: new-version, identity: [name]}
+aws_batch_job_definition: {holds: nothing, replace: new-version, identity: [name], stable: {arn: name, arn_prefix: name}}
 aws_batch_job_queue: {holds: compute, identity: [name]}
 aws_batch_compute_environment: {holds: compute}
 aws_apprunner_service: {holds: compute, identity: [service_name]}
@@ -847,8 +983,8 @@ aws_lightsail_disk: {holds: data, identity: [name], restore: "a manual snapshot"
 aws_lightsail_bucket: {holds: data, protections: {force_delete: {safe: "false"}}, identity: [name], restore: a copy of its objects elsewhere}
 aws_lightsail_instance: {holds: data, identity: [name], restore: "a manual snapshot"}
 aws_lightsail_database: {holds: data, backups: {skip_final_snapshot: {safe: "false"}, backup_retention_enabled: {safe: "true"}}, exposures: {publicly_accessible: {unsafe: "true"}}, identity: [relational_database_name], restore: "a snapshot"}
-aws_lightsail_instance_public_ports: {holds: network, doors: [{in: port_info, sources: [cidrs, ipv6_cidrs], ports: from_port-to_port, protocol: protocol}]}
-aws_emr_cluster: {holds: data, acts: {auto_termination_policy.idle_timeout: {unsafe: "*"}}, protections: {termination_protection: {safe: "true"}}, identity: [name], restore: what its jobs wrote to storage outside of it, expires: [{after: auto_termination_policy.idle_timeout}]}
+aws_lightsail_instance_public_ports: {holds: network, doors: [{in: port_info, sources: [cidrs, ipv6_cidrs], ports: from_port-to_port, protocol: protocol}], acts: {instance_name: {unsafe: "*"}}, effect: all ports of that server that are not listed here are closed, identity: [instance_name]}
+aws_emr_cluster: {holds: data, acts: {auto_termination_policy.idle_timeout: {unsafe: "*"}}, effect: the cluster is deleted with its disks when that time is up, protections: {termination_protection: {safe: "true"}}, identity: [name], restore: what its jobs wrote to storage outside of it, expires: [{after: auto_termination_policy.idle_timeout}]}
 aws_sagemaker_notebook_instance: {holds: data, exposures: {direct_internet_access: {unsafe: Enabled}}, identity: [name], restore: a copy of its files elsewhere}
 aws_sagemaker_domain: {holds: data, protections: {retention_policy.home_efs_file_system: {safe: Retain}}, identity: [domain_name]}
 aws_sagemaker_user_profile: {holds: data, identity: [user_profile_name]}
@@ -867,7 +1003,7 @@ aws_glue_catalog_database: {holds: data, identity: [name], restore: "defining it
 # It says where files are, and these stay in their bucket; where no type says so, nobody knows.
 aws_glue_catalog_table: {holds: routing, where: {table_type: {MANAGED_TABLE: data, absent: data}}, identity: [database_name, name], restore: "writing it again, and reading its partitions in anew"}
 aws_glue_job: {holds: actor, identity: [name]}
-aws_glue_trigger: {holds: actor, acts: {schedule: {unsafe: "*"}}, identity: [name]}
+aws_glue_trigger: {holds: actor, acts: {schedule: {unsafe: "*"}}, effect: its jobs run on that schedule, identity: [name]}
 aws_athena_database: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name], restore: "defining its tables again; their files stay where they are"}
 aws_athena_workgroup: {holds: data, protections: {force_destroy: {safe: "false"}}, identity: [name]}
 aws_lakeformation_permissions: {holds: identity}
@@ -875,7 +1011,7 @@ aws_lakeformation_permissions: {holds: identity}
 aws_workspaces_workspace: {holds: data, restore: a copy of its files elsewhere}
 aws_cloud9_environment_ec2: {holds: data, identity: [name], restore: a backup or snapshot of its disks}
 aws_prometheus_workspace: {holds: data, identity: [alias], restore: "nothing; what it measured is not measured again"}
-aws_prometheus_workspace_configuration: {holds: nothing, acts: {retention_period_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [retention_period_in_days], identity: [workspace_id], configures: workspace_id, expires: [{after: retention_period_in_days}]}
+aws_prometheus_workspace_configuration: {holds: nothing, acts: {retention_period_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, effect: older metrics are deleted, filled: [retention_period_in_days], identity: [workspace_id], configures: workspace_id, expires: [{after: retention_period_in_days}]}
 aws_grafana_workspace: {holds: data, identity: [name], restore: an export that was made before}
 aws_kendra_index: {holds: data, identity: [name], restore: "indexing its documents again, from where they came"}
 aws_connect_instance: {holds: data, identity: [instance_alias]}
@@ -898,15 +1034,15 @@ aws_codecatalyst_dev_environment: {holds: data, restore: a copy of its files els
 aws_ssmincidents_replication_set: {holds: data}
 
 # what acts by itself
-aws_cloudwatch_event_rule: {holds: actor, acts: {schedule_expression: {unsafe: "*"}}, identity: [name]}
-aws_cloudwatch_event_target: {holds: actor, acts: {arn: {unsafe: "arn:*:ssm:*"}}}
+aws_cloudwatch_event_rule: {holds: actor, acts: {schedule_expression: {unsafe: "*"}}, effect: the targets of the rule are invoked on that schedule, identity: [name]}
+aws_cloudwatch_event_target: {holds: actor, acts: {arn: {unsafe: "arn:*:ssm:*"}}, effect: matching events run that Systems Manager document}
 aws_cloudwatch_event_bus: {holds: actor, identity: [name]}
 aws_cloudwatch_event_bus_policy: {holds: identity, policies: [policy]}
 aws_cloudwatch_event_permission: {holds: identity, exposures: {principal: {unsafe: "*"}}}
 # A schedule may call any operation of AWS: arn:aws:scheduler:::aws-sdk:rds:deleteDBInstance.
-aws_scheduler_schedule: {holds: actor, acts: {schedule_expression: {unsafe: "*"}, target.arn: {unsafe: "*"}, target.input: {unsafe: "*"}}, identity: [name]}
+aws_scheduler_schedule: {holds: actor, acts: {schedule_expression: {unsafe: "*"}, target.arn: {unsafe: "*"}, target.input: {unsafe: "*"}}, effect: "the target is called on this schedule, and can change or delete resources", identity: [name]}
 aws_sfn_state_machine: {holds: actor, identity: [name]}
-aws_ssm_maintenance_window: {holds: actor, acts: {schedule: {unsafe: "*"}}, identity: [name]}
+aws_ssm_maintenance_window: {holds: actor, acts: {schedule: {unsafe: "*"}}, effect: the tasks of the window run on that schedule, identity: [name]}
 aws_ssm_maintenance_window_task: {holds: actor, acts: {task_arn: {unsafe: "*"}, task_invocation_parameters.run_command_parameters.parameter.values: {unsafe: "*"}, task_invocation_parameters.automation_parameters.parameter.values: {unsafe: "*"}}, beyond: "true"}
 # It runs on all of its targets as soon as it is there.
 aws_ssm_association:
@@ -920,7 +1056,7 @@ aws_codebuild_project: {holds: actor, identity: [name]}
 aws_codepipeline: {holds: actor, identity: [name]}
 aws_codedeploy_deployment_group: {holds: actor, identity: [deployment_group_name]}
 aws_budgets_budget_action: {holds: actor}
-aws_imagebuilder_lifecycle_policy: {holds: actor, acts: {policy_detail.action.type: {unsafe: DELETE}}, identity: [name]}
+aws_imagebuilder_lifecycle_policy: {holds: actor, acts: {policy_detail.action.type: {unsafe: DELETE}}, effect: matching images are deleted, identity: [name]}
 # No plan shows what a template makes, changes or takes away.
 aws_cloudformation_stack:
   holds: data

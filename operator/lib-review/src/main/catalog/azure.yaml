@@ -34,6 +34,15 @@ azurerm_mssql_server:
   identity: [name]
   restore: nothing; a server takes its databases and their backups along
   routine: [administrator_login_password, administrator_login_password_wo_version, connection_policy, minimum_tls_version]
+  notes:
+    - effect: clients without a private connection are locked out
+      to: "false"
+      changes: [public_network_access_enabled]
+    - effect: clients that log in with a SQL password are locked out
+      to: "true"
+      changes: [azuread_administrator.azuread_authentication_only]
+  hardening:
+    express_vulnerability_assessment_enabled: {safe: "true"}
 azurerm_mssql_database:
   holds: data
   protections: {transparent_data_encryption_enabled: {safe: "true"}}
@@ -44,6 +53,9 @@ azurerm_mssql_database:
   routine: [
     auto_pause_delay_in_minutes, elastic_pool_id, license_type, maintenance_configuration_name, max_size_gb, min_capacity,
     read_replica_count, read_scale, sku_name, zone_redundant]
+  notes:
+    - effect: "the database restarts on other hardware at the end of the scaling, and drops its connections"
+      changes: [elastic_pool_id, sku_name]
 azurerm_mssql_managed_instance:
   holds: data
   exposures: {public_data_endpoint_enabled: {unsafe: "true"}}
@@ -54,11 +66,14 @@ azurerm_mssql_managed_instance:
   routine: [
     administrator_login_password, license_type, maintenance_configuration_name, minimum_tls_version, sku_name, storage_size_in_gb, vcores,
     zone_redundant_enabled]
+  notes:
+    - effect: "the instance restarts on other hardware at the end of the scaling, and drops its connections"
+      changes: [sku_name, vcores]
 azurerm_mssql_server_extended_auditing_policy: {holds: nothing, backups: {retention_in_days: {safe: increasing, floor: 1, absent: forever}}}
 azurerm_mssql_database_extended_auditing_policy: {holds: nothing, backups: {retention_in_days: {safe: increasing, floor: 1, absent: forever}}}
 azurerm_mssql_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_mssql_job_step: {holds: actor, acts: {sql_script: {unsafe: "*"}, job_target_group_id: {unsafe: "*"}}, beyond: "true", identity: [job_id, name]}
-azurerm_mssql_job_schedule: {holds: actor, acts: {type: {unsafe: "*"}}}
+azurerm_mssql_job_schedule: {holds: actor, acts: {type: {unsafe: "*"}}, effect: the job's SQL runs on that schedule}
 azurerm_postgresql_flexible_server:
   holds: data
   backups: {backup_retention_days: {safe: increasing, floor: 7}, geo_redundant_backup_enabled: {safe: "true"}}
@@ -73,6 +88,12 @@ azurerm_postgresql_flexible_server:
   routine: [
     administrator_password, administrator_password_wo_version, auto_grow_enabled, high_availability, maintenance_window, sku_name,
     storage_mb, storage_tier, version]
+  notes:
+    - effect: clients without a private connection are locked out
+      to: "false"
+      changes: [public_network_access_enabled]
+    - effect: "the database restarts during the apply, and drops its connections"
+      changes: [sku_name, version]
 azurerm_postgresql_flexible_server_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_postgresql_flexible_server_backup: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
 azurerm_postgresql_flexible_server_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
@@ -83,6 +104,15 @@ azurerm_postgresql_server:
   identity: [name]
   restore: "its backups, which Azure keeps for five days after the server is gone"
   routine: [administrator_login_password, auto_grow_enabled, sku_name, storage_mb]
+  notes:
+    - effect: clients without a private connection are locked out
+      to: "false"
+      changes: [public_network_access_enabled]
+    - effect: "the database restarts during the apply, and drops its connections"
+      changes: [sku_name]
+  hardening:
+    ssl_enforcement_enabled: {safe: "true"}
+    ssl_minimal_tls_version_enforced: {safe: TLSEnforcementDisabled < TLS1_0 < TLS1_1 < TLS1_2}
 azurerm_postgresql_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_postgresql_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_mysql_flexible_server:
@@ -98,6 +128,9 @@ azurerm_mysql_flexible_server:
   routine: [
     administrator_password, administrator_password_wo_version, high_availability, maintenance_window, sku_name, storage.auto_grow_enabled,
     storage.io_scaling_enabled, storage.iops, storage.size_gb, version]
+  notes:
+    - effect: "the database restarts during the apply, and drops its connections"
+      changes: [sku_name, version]
 azurerm_mysql_flexible_database: {holds: data, identity: [name], restore: "a point in time of its server, into a new server"}
 azurerm_mysql_flexible_server_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_mariadb_server: {holds: data, identity: [name], restore: "its backups, which Azure keeps for five days after the server is gone"}
@@ -110,6 +143,16 @@ azurerm_cosmosdb_account:
   restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
   routine: [
     automatic_failover_enabled, burst_capacity_enabled, capacity, consistency_policy, cors_rule, minimal_tls_version, mongo_server_version]
+  notes:
+    - effect: clients without a private connection are locked out
+      to: "false"
+      changes: [public_network_access_enabled]
+    - effect: clients that use an access key or a signature made with one are locked out
+      to: "true"
+      changes: [local_authentication_disabled]
+  hardening:
+    access_key_metadata_writes_enabled: {safe: "false"}
+    local_authentication_disabled: {safe: "true"}
 azurerm_cosmosdb_sql_database:
   holds: data
   identity: [name]
@@ -118,6 +161,7 @@ azurerm_cosmosdb_sql_database:
 azurerm_cosmosdb_sql_container:
   holds: data
   acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  effect: items are deleted that many seconds after their last change
   identity: [name]
   restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
   expires: [{after: [default_ttl, analytical_storage_ttl]}]
@@ -130,6 +174,7 @@ azurerm_cosmosdb_mongo_database:
 azurerm_cosmosdb_mongo_collection:
   holds: data
   acts: {default_ttl_seconds: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  effect: items are deleted that many seconds after their last change
   identity: [name]
   restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
   expires: [{after: [default_ttl_seconds, analytical_storage_ttl]}]
@@ -138,6 +183,7 @@ azurerm_cosmosdb_cassandra_keyspace: {holds: data, identity: [name], restore: "a
 azurerm_cosmosdb_cassandra_table:
   holds: data
   acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  effect: items are deleted that many seconds after their last change
   identity: [name]
   restore: "a request to Azure's support, at once"
   expires: [{after: [default_ttl, analytical_storage_ttl]}]
@@ -150,6 +196,7 @@ azurerm_cosmosdb_gremlin_database:
 azurerm_cosmosdb_gremlin_graph:
   holds: data
   acts: {default_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, analytical_storage_ttl: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  effect: items are deleted that many seconds after their last change
   identity: [name]
   restore: "a point in time, where backups were continuous; else a request to Azure's support, at once"
   expires: [{after: [default_ttl, analytical_storage_ttl]}]
@@ -172,11 +219,23 @@ azurerm_redis_cache:
     capacity, family, minimum_tls_version, patch_schedule, redis_configuration.maxfragmentationmemory_reserved,
     redis_configuration.maxmemory_delta, redis_configuration.maxmemory_reserved, redis_configuration.notify_keyspace_events, redis_version,
     shard_count, sku_name]
+  notes:
+    - effect: clients without a private connection are locked out
+      to: "false"
+      changes: [public_network_access_enabled]
+    - effect: clients that use an access key are locked out
+      to: "false"
+      changes: [access_keys_authentication_enabled]
+    - effect: "the nodes restart or are exchanged, and clients lose their connections"
+      changes: [capacity, redis_version, sku_name]
+  hardening:
+    access_keys_authentication_enabled: {safe: "false"}
 azurerm_redis_firewall_rule: {holds: network, doors: [{sources: start_ip-end_ip}], identity: [name]}
 # Linking empties the cache that becomes the copy.
 azurerm_redis_linked_server:
   holds: actor
   acts: {linked_redis_cache_id: {unsafe: "*"}}
+  effect: "the caches are linked, and those that become copies lose their data"
   beyond: "true"
   wipes:
     - {target: linked_redis_cache_id, when: {server_role: Secondary}, harm: replace its data with that of the primary cache}
@@ -184,6 +243,7 @@ azurerm_redis_linked_server:
 azurerm_managed_redis_geo_replication:
   holds: actor
   acts: {linked_managed_redis_ids: {unsafe: "*"}}
+  effect: "the caches are linked, and those that become copies lose their data"
   beyond: "true"
   wipes: [{target: linked_managed_redis_ids, harm: discard its data by linking it to a replication group}]
 azurerm_redis_enterprise_cluster: {holds: data, identity: [name], restore: an export that was made before}
@@ -192,7 +252,7 @@ azurerm_synapse_workspace: {holds: data, exposures: {public_network_access_enabl
 azurerm_synapse_sql_pool: {holds: data, backups: {geo_backup_policy_enabled: {safe: "true"}}, identity: [name], routine: [sku_name]}
 azurerm_synapse_firewall_rule: {holds: network, doors: [{sources: start_ip_address-end_ip_address}], identity: [name]}
 azurerm_kusto_cluster: {holds: data, standards: {purge_enabled: {safe: "false"}}, identity: [name], routine: [optimized_auto_scale, sku]}
-azurerm_kusto_database: {holds: data, backups: {soft_delete_period: {safe: increasing, floor: 1, absent: forever}}, acts: {soft_delete_period: {unsafe: "P*"}}, identity: [name], expires: [{after: soft_delete_period}]}
+azurerm_kusto_database: {holds: data, backups: {soft_delete_period: {safe: increasing, floor: 1, absent: forever}}, acts: {soft_delete_period: {unsafe: "P*"}}, effect: older data is deleted, identity: [name], expires: [{after: soft_delete_period}]}
 azurerm_kusto_script: {holds: actor, acts: {script_content: {unsafe: "*"}, url: {unsafe: "*"}, force_an_update_when_value_changed: {unsafe: "*"}}, beyond: "true", identity: [name]}
 azurerm_mssql_managed_database: {holds: data, backups: {short_term_retention_days: {safe: increasing, floor: 1}, long_term_retention_policy.weekly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.monthly_retention: {safe: increasing, floor: 1}, long_term_retention_policy.yearly_retention: {safe: increasing, floor: 1}}, identity: [name], restore: "a point in time, while its instance is there"}
 azurerm_cosmosdb_postgresql_cluster:
@@ -276,17 +336,42 @@ azurerm_storage_account:
   standards: {allow_nested_items_to_be_public: {safe: "false"}, cross_tenant_replication_enabled: {safe: "false"}, blob_properties.delete_retention_policy.permanent_delete_enabled: {safe: "false"}, https_traffic_only_enabled: {safe: "true"}, shared_access_key_enabled: {safe: "false"}, sftp_enabled: {safe: "false"}, local_user_enabled: {safe: "false"}, public_network_access_enabled: {safe: "false"}}
   # Of one that is there: a new one is empty, and its addresses are known only after apply even where none is written.
   doors: [{in: network_rules, sources: ip_rules, when: {^id: "*"}}]
-  filled: [network_rules]
+  filled: [network_rules, network_rules.ip_rules]
   identity: [name]
   restore: "recovery of the account within 14 days, which Azure does not promise, and only while its name and resource group are as they were"
   routine: [
     access_tier, blob_properties.cors_rule, blob_properties.last_access_time_enabled, min_tls_version,
     network_rules.virtual_network_subnet_ids, static_website]
-azurerm_storage_account_network_rules: {holds: network, exposures: {default_action: {unsafe: Allow}}, doors: [{sources: ip_rules}]}
+  disrupts:
+    - effect: "clients from all other networks are locked out, perhaps even the run that would have to revert this"
+      to: Deny
+      changes: [network_rules.default_action]
+    - effect: "clients without a private endpoint are locked out, perhaps even the run that would have to revert this"
+      to: "false"
+      changes: [public_network_access_enabled]
+  notes:
+    - effect: clients that use an access key or a signature made with one are locked out
+      to: "false"
+      changes: [shared_access_key_enabled]
+  locks:
+    - effect: "nobody can delete or change a blob before that period ends, and the period can never be shortened"
+      when: {immutability_policy.state: Locked}
+      changes: [immutability_policy.state, immutability_policy.period_since_creation_in_days]
+  hardening:
+    default_to_oauth_authentication: {safe: "true"}
+azurerm_storage_account_network_rules:
+  holds: network
+  exposures: {default_action: {unsafe: Allow}}
+  doors: [{sources: ip_rules}]
+  disrupts:
+    - effect: "clients from all other networks are locked out, perhaps even the run that would have to revert this"
+      to: Deny
+      target: storage_account_id
+      changes: [default_action]
 azurerm_storage_account_local_user: {holds: identity, credential: "true", privileges: {ssh_authorized_key.key: {unsafe: "?*"}, permission_scope.permissions.delete: {unsafe: "true"}}, identity: [storage_account_id, name]}
-azurerm_storage_object_replication: {holds: nothing, protects: {holds: data, by: source_storage_account_id}, acts: {destination_storage_account_id: {unsafe: "*"}, rules.source_container_name: {unsafe: "*"}}}
+azurerm_storage_object_replication: {holds: nothing, protects: {holds: data, by: source_storage_account_id}, acts: {destination_storage_account_id: {unsafe: "*"}, rules.source_container_name: {unsafe: "*"}}, effect: "blobs are copied to the destination account, whose owners can read them"}
 # "Mirror" deletes in the target what the source does not have.
-azurerm_storage_mover_job_definition: {holds: actor, acts: {copy_mode: {unsafe: Mirror}}, identity: [name]}
+azurerm_storage_mover_job_definition: {holds: actor, acts: {copy_mode: {unsafe: Mirror}}, effect: the job deletes everything in its target that the source lacks, identity: [name]}
 # What was written under a scope cannot be read while it is gone.
 azurerm_storage_encryption_scope: {holds: keys, identity: [storage_account_id, name]}
 azurerm_storage_container:
@@ -318,13 +403,14 @@ azurerm_storage_management_policy:
   acts:
     rule.actions.base_blob.delete_after_days_since_modification_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
     # from there nothing is read before it was brought back, which takes hours
-    rule.actions.base_blob.tier_to_archive_after_days_since_modification_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
-    rule.actions.base_blob.tier_to_archive_after_days_since_creation_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
-    rule.actions.base_blob.tier_to_archive_after_days_since_last_access_time_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
+    rule.actions.base_blob.tier_to_archive_after_days_since_modification_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"], effect: "matching blobs are archived, and must be rehydrated before anyone can read them"}
+    rule.actions.base_blob.tier_to_archive_after_days_since_creation_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"], effect: "matching blobs are archived, and must be rehydrated before anyone can read them"}
+    rule.actions.base_blob.tier_to_archive_after_days_since_last_access_time_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"], effect: "matching blobs are archived, and must be rehydrated before anyone can read them"}
     rule.actions.base_blob.delete_after_days_since_creation_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
     rule.actions.base_blob.delete_after_days_since_last_access_time_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
-    rule.actions.snapshot.delete_after_days_since_creation_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
-    rule.actions.version.delete_after_days_since_creation: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}
+    rule.actions.snapshot.delete_after_days_since_creation_greater_than: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"], effect: snapshots or old versions are deleted at that age}
+    rule.actions.version.delete_after_days_since_creation: {unsafe: ["0*", "1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"], effect: snapshots or old versions are deleted at that age}
+  effect: "matching blobs are deleted at that age, including those that exist today"
   configures: storage_account_id
   expires:
     - in: rule
@@ -378,11 +464,37 @@ azurerm_container_registry:
   standards: {admin_enabled: {safe: "false"}, public_network_access_enabled: {safe: "false"}}
   exposures: {anonymous_pull_enabled: {unsafe: "true"}}
   acts: {retention_policy_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  effect: untagged images are deleted after that many days
   identity: [name]
   restore: "pushing its images again, where somebody still has them"
   routine: [sku]
-azurerm_recovery_services_vault: {holds: data, protections: {soft_delete_enabled: {safe: "true"}, immutability: {safe: not Disabled}}, backups: {storage_mode_type: {safe: LocallyRedundant < ZoneRedundant < GeoRedundant}, cross_region_restore_enabled: {safe: "true"}}, identity: [name], restore: "soft delete of its backups, where that was on"}
-azurerm_data_protection_backup_vault: {holds: data, protections: {soft_delete: {safe: not Off}, immutability: {safe: not Disabled}, retention_duration_in_days: {safe: increasing, floor: 14}}, identity: [name], restore: "soft delete of its backups, where that was on"}
+  notes:
+    - effect: clients without a private connection are locked out
+      to: "false"
+      changes: [public_network_access_enabled]
+azurerm_recovery_services_vault:
+  holds: data
+  protections: {soft_delete_enabled: {safe: "true"}, immutability: {safe: not Disabled}}
+  backups: {storage_mode_type: {safe: LocallyRedundant < ZoneRedundant < GeoRedundant}, cross_region_restore_enabled: {safe: "true"}}
+  identity: [name]
+  restore: "soft delete of its backups, where that was on"
+  locks:
+    - effect: "nobody can ever delete a backup early, or turn immutability off"
+      to: Locked
+      changes: [immutability]
+azurerm_data_protection_backup_vault:
+  holds: data
+  protections: {soft_delete: {safe: not Off}, immutability: {safe: not Disabled}, retention_duration_in_days: {safe: increasing, floor: 14}}
+  identity: [name]
+  restore: "soft delete of its backups, where that was on"
+  locks:
+    - effect: "nobody can ever delete a backup early, or turn immutability off"
+      to: Locked
+      changes: [immutability]
+  notes:
+    - effect: soft delete can never be turned off again
+      to: AlwaysOn
+      changes: [soft_delete]
 azurerm_data_protection_resource_guard: {holds: nothing, protects: {holds: data, by: name}, privileges: {vault_critical_operation_exclusion_list: {unsafe: "?*"}}}
 azurerm_recovery_services_vault_resource_guard_association: {holds: nothing, protects: {holds: data, by: vault_id}}
 # Months and years cannot be compared, so any other duration is asked about.
@@ -397,7 +509,7 @@ azurerm_site_recovery_replicated_vm: {holds: nothing, protects: {holds: data, by
 azurerm_site_recovery_vmware_replicated_vm: {holds: nothing, protects: {holds: data, by: source_vm_name}}
 azurerm_backup_policy_vm: {holds: nothing, protects: {holds: data, by: recovery_vault_name}, backups: {backup.frequency: {safe: not Weekly}, retention_daily.count: {safe: increasing, floor: 1}, retention_weekly.count: {safe: increasing, floor: 1}, retention_monthly.count: {safe: increasing, floor: 1}, retention_yearly.count: {safe: increasing, floor: 1}}}
 # What is protected takes its backups along when it goes; those of a machine stay only where the provider's `features` say so.
-azurerm_backup_protected_vm: {holds: data, protects: {holds: data, by: source_vm_id}, backups: {protection_state: {safe: Protected}, exclude_disk_luns: {safe: "not ?*"}, include_disk_luns: {safe: "not ?*"}, backup_policy_id: {safe: unchanged}}, restore: "soft delete of its vault, where it was on", acts: {exclude_disk_luns: {unsafe: "*"}}}
+azurerm_backup_protected_vm: {holds: data, protects: {holds: data, by: source_vm_id}, backups: {protection_state: {safe: Protected}, exclude_disk_luns: {safe: "not ?*"}, include_disk_luns: {safe: "not ?*"}, backup_policy_id: {safe: unchanged}}, restore: "soft delete of its vault, where it was on", acts: {exclude_disk_luns: {unsafe: "*"}}, effect: those disks are no longer backed up}
 azurerm_backup_policy_file_share: {holds: nothing, protects: {holds: data, by: recovery_vault_name}, backups: {backup.frequency: {safe: not Weekly}, retention_daily.count: {safe: increasing, floor: 1}, retention_weekly.count: {safe: increasing, floor: 1}, retention_monthly.count: {safe: increasing, floor: 1}, retention_yearly.count: {safe: increasing, floor: 1}}}
 azurerm_backup_policy_vm_workload: {holds: nothing, protects: {holds: data, by: recovery_vault_name}, backups: {protection_policy.retention_daily.count: {safe: increasing, floor: 1}, protection_policy.retention_weekly.count: {safe: increasing, floor: 1}, protection_policy.retention_monthly.count: {safe: increasing, floor: 1}, protection_policy.retention_yearly.count: {safe: increasing, floor: 1}, protection_policy.simple_retention.count: {safe: increasing, floor: 1}}}
 azurerm_backup_protected_file_share: {holds: data, protects: {holds: data, by: source_file_share_name}, backups: {backup_policy_id: {safe: unchanged}}}
@@ -408,7 +520,15 @@ azurerm_data_protection_backup_instance_postgresql: {holds: data, protects: {hol
 azurerm_data_protection_backup_instance_mysql_flexible_server: {holds: data, protects: {holds: data, by: server_id}, backups: {backup_policy_id: {safe: unchanged}}}
 azurerm_data_protection_backup_instance_kubernetes_cluster: {holds: data, protects: {holds: data, by: kubernetes_cluster_id}, backups: {backup_policy_id: {safe: unchanged}}}
 azurerm_data_protection_backup_instance_data_lake_storage: {holds: data, protects: {holds: data, by: storage_account_id}, backups: {backup_policy_data_lake_storage_id: {safe: unchanged}, storage_container_names: {safe: unchanged}}}
-azurerm_storage_container_immutability_policy: {holds: nothing, protects: {holds: data, by: storage_container_resource_manager_id}, protections: {immutability_period_in_days: {safe: increasing, floor: 1}}}
+azurerm_storage_container_immutability_policy:
+  holds: nothing
+  protects: {holds: data, by: storage_container_resource_manager_id}
+  protections: {immutability_period_in_days: {safe: increasing, floor: 1}}
+  locks:
+    - effect: "nobody can delete or change a blob before that period ends, and the period can never be shortened"
+      when: {locked: "true"}
+      target: storage_container_resource_manager_id
+      changes: [locked, immutability_period_in_days]
 
 # keys, secrets and identity
 azurerm_key_vault:
@@ -423,10 +543,26 @@ azurerm_key_vault:
   identity: [name]
   restore: "soft delete, unless it is purged, as the provider does by default"
   routine: [contact, sku_name]
+  disrupts:
+    - effect: "clients from all other networks are locked out, perhaps even the run that would have to revert this"
+      to: Deny
+      changes: [network_acls.default_action]
+    - effect: "clients without a private endpoint are locked out, perhaps even the run that would have to revert this"
+      to: "false"
+      changes: [public_network_access_enabled]
+    - effect: "the vault switches between access policies and roles, and everyone who has only the old kind is locked out"
+      from: ["true", "false"]
+      to: ["true", "false"]
+      changes: [rbac_authorization_enabled, enable_rbac_authorization]
+  notes:
+    - effect: purge protection can never be turned off again
+      to: "true"
+      changes: [purge_protection_enabled]
 azurerm_key_vault_key:
   holds: keys
   protections: {key_opts: {safe: unchanged}}
   acts: {expiration_date: {unsafe: "*"}, not_before_date: {unsafe: "*"}}
+  effect: "the key cannot encrypt or sign outside those dates, and services that use it can fail"
   identity: [name]
   restore: "soft delete, unless it is purged, as the provider does by default"
   routine: [rotation_policy]
@@ -437,7 +573,7 @@ azurerm_key_vault_secret:
   routine: [content_type, value, value_wo_version]
 azurerm_key_vault_certificate: {holds: keys, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
 azurerm_key_vault_managed_hardware_security_module: {holds: keys, protections: {purge_protection_enabled: {safe: "true"}}, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
-azurerm_key_vault_managed_hardware_security_module_key: {holds: keys, protections: {key_opts: {safe: unchanged}}, acts: {expiration_date: {unsafe: "*"}, not_before_date: {unsafe: "*"}}, identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
+azurerm_key_vault_managed_hardware_security_module_key: {holds: keys, protections: {key_opts: {safe: unchanged}}, acts: {expiration_date: {unsafe: "*"}, not_before_date: {unsafe: "*"}}, effect: "the key cannot encrypt or sign outside those dates, and services that use it can fail", identity: [name], restore: "soft delete, unless it is purged, as the provider does by default"}
 azurerm_dedicated_hardware_security_module: {holds: keys, identity: [name]}
 azurerm_disk_encryption_set: {holds: nothing, protects: {holds: data, by: key_vault_key_id}, protections: {key_vault_key_id: {safe: unchanged}}}
 azurerm_app_service_certificate: {holds: keys, identity: [name], restore: "the key, where somebody still has it"}
@@ -555,9 +691,33 @@ azurerm_vmware_private_cloud: {holds: data, identity: [name], restore: a backup 
 azurerm_vmware_cluster: {holds: data, identity: [name], restore: a backup that lies outside of it}
 azurerm_kubernetes_flux_configuration: {holds: actor, acts: {git_repository.url: {unsafe: "*"}, bucket.url: {unsafe: "*"}, blob_storage.container_id: {unsafe: "*"}, kustomizations.garbage_collection_enabled: {unsafe: "true"}}, beyond: "true", identity: [name]}
 # As on AWS: machines are replaced with their system disk, and disks for data are things of their own or said to go along.
-azurerm_linux_virtual_machine: {holds: compute, privileges: {disable_password_authentication: {unsafe: "false"}}, identity: [name], restore: a backup or snapshot of its disks}
-azurerm_windows_virtual_machine: {holds: compute, identity: [name], restore: a backup or snapshot of its disks}
-azurerm_virtual_machine: {holds: compute, where: {delete_data_disks_on_termination: {"true": data}}, protections: {delete_os_disk_on_termination: {safe: "false"}, delete_data_disks_on_termination: {safe: "false"}}, identity: [name]}
+azurerm_linux_virtual_machine:
+  holds: compute
+  privileges: {disable_password_authentication: {unsafe: "false"}}
+  identity: [name]
+  restore: a backup or snapshot of its disks
+  notes:
+    - effect: the server restarts during the apply
+      changes: [size]
+    - effect: "the server restarts: the provider stops it during the apply, and starts it again"
+      changes: [network_interface_ids, os_disk.disk_size_gb]
+azurerm_windows_virtual_machine:
+  holds: compute
+  identity: [name]
+  restore: a backup or snapshot of its disks
+  notes:
+    - effect: the server restarts during the apply
+      changes: [size]
+    - effect: "the server restarts: the provider stops it during the apply, and starts it again"
+      changes: [network_interface_ids, os_disk.disk_size_gb]
+azurerm_virtual_machine:
+  holds: compute
+  where: {delete_data_disks_on_termination: {"true": data}}
+  protections: {delete_os_disk_on_termination: {safe: "false"}, delete_data_disks_on_termination: {safe: "false"}}
+  identity: [name]
+  notes:
+    - effect: the server restarts during the apply
+      changes: [vm_size]
 azurerm_linux_virtual_machine_scale_set: {holds: compute, exposures: {network_interface.ip_configuration.public_ip_address.name: {unsafe: "?*"}}, identity: [name]}
 azurerm_windows_virtual_machine_scale_set: {holds: compute, exposures: {network_interface.ip_configuration.public_ip_address.name: {unsafe: "?*"}}, identity: [name]}
 azurerm_linux_web_app: {holds: compute, backups: {backup.schedule.retention_period_days: {safe: increasing, floor: 1}}, standards: {auth_settings_v2.auth_enabled: {safe: "true"}, auth_settings_v2.require_authentication: {safe: "true"}, enabled: {safe: "true"}, https_only: {safe: "true"}, site_config.ip_restriction_default_action: {safe: Deny}}, identity: [name]}
@@ -566,29 +726,36 @@ azurerm_linux_function_app: {holds: compute, identity: [name]}
 azurerm_service_plan: {holds: compute, identity: [name]}
 azurerm_container_app: {holds: compute, exposures: {ingress.external_enabled: {unsafe: "true"}}, identity: [name]}
 azurerm_container_group: {holds: compute, exposures: {ip_address_type: {unsafe: Public}}, identity: [name]}
-azurerm_dev_test_global_vm_shutdown_schedule: {holds: actor, acts: {enabled: {unsafe: "true"}}}
+azurerm_dev_test_global_vm_shutdown_schedule: {holds: actor, acts: {enabled: {unsafe: "true"}}, effect: the virtual machine is shut down every day}
 azurerm_virtual_machine_run_command: {holds: actor, acts: {source.script: {unsafe: "*"}, source.script_uri: {unsafe: "*"}, source.command_id: {unsafe: "*"}}, beyond: "true", identity: [name]}
 azurerm_virtual_machine_extension: {holds: actor, privileges: {type: {unsafe: "VMAccess*"}}, acts: {settings: {unsafe: ["*command*", "*script*", "*fileUris*"]}, protected_settings: {unsafe: ["*command*", "*script*", "*fileUris*"]}}, beyond: "true", identity: [virtual_machine_id, name]}
 azurerm_virtual_machine_scale_set_extension: {holds: actor, privileges: {type: {unsafe: "VMAccess*"}}, acts: {settings: {unsafe: ["*command*", "*script*", "*fileUris*"]}, protected_settings: {unsafe: ["*command*", "*script*", "*fileUris*"]}}, beyond: "true", identity: [virtual_machine_scale_set_id, name]}
 azurerm_arc_machine_extension: {holds: actor, privileges: {type: {unsafe: "VMAccess*"}}, acts: {settings: {unsafe: ["*command*", "*script*", "*fileUris*"]}, protected_settings: {unsafe: ["*command*", "*script*", "*fileUris*"]}}, beyond: "true", identity: [arc_machine_id, name]}
 azurerm_container_registry_task_schedule_run_now: {holds: actor, acts: {container_registry_task_id: {unsafe: "*"}}, beyond: "true"}
-azurerm_chaos_studio_experiment: {holds: actor, acts: {steps.branch.actions.urn: {unsafe: "*"}}, identity: [name]}
-azurerm_automation_schedule: {holds: actor, acts: {frequency: {unsafe: "*"}}, identity: [name]}
-azurerm_automation_job_schedule: {holds: actor, acts: {runbook_name: {unsafe: "*"}, schedule_name: {unsafe: "*"}}}
-azurerm_automation_runbook: {holds: actor, acts: {content: {unsafe: "*"}, publish_content_link.uri: {unsafe: "*"}, job_schedule.schedule_name: {unsafe: "*"}}, filled: [content, job_schedule], identity: [name]}
-azurerm_logic_app_trigger_recurrence: {holds: actor, acts: {frequency: {unsafe: "*"}}, identity: [name]}
-azurerm_data_factory_trigger_schedule: {holds: actor, acts: {frequency: {unsafe: "*"}}, identity: [name]}
-azurerm_data_factory_trigger_tumbling_window: {holds: actor, acts: {frequency: {unsafe: "*"}}, identity: [name]}
+azurerm_chaos_studio_experiment: {holds: actor, acts: {steps.branch.actions.urn: {unsafe: "*"}}, effect: each run of the experiment injects that fault into its targets, identity: [name]}
+azurerm_automation_schedule: {holds: actor, acts: {frequency: {unsafe: "*"}}, effect: "runbooks run on this schedule, with the permissions of the automation account", identity: [name]}
+azurerm_automation_job_schedule: {holds: actor, acts: {runbook_name: {unsafe: "*"}, schedule_name: {unsafe: "*"}}, effect: "runbooks run on this schedule, with the permissions of the automation account"}
+azurerm_automation_runbook: {holds: actor, acts: {content: {unsafe: "*"}, publish_content_link.uri: {unsafe: "*"}, job_schedule.schedule_name: {unsafe: "*"}}, effect: this code runs with the permissions of the automation account whenever the runbook starts, filled: [content, job_schedule], identity: [name]}
+azurerm_logic_app_trigger_recurrence: {holds: actor, acts: {frequency: {unsafe: "*"}}, effect: the workflow runs on that schedule, identity: [name]}
+azurerm_data_factory_trigger_schedule: {holds: actor, acts: {frequency: {unsafe: "*"}}, effect: the pipeline runs on that schedule, identity: [name]}
+azurerm_data_factory_trigger_tumbling_window: {holds: actor, acts: {frequency: {unsafe: "*"}}, effect: the pipeline runs on that schedule, identity: [name]}
 azurerm_logic_app_workflow: {holds: actor, identity: [name]}
 azurerm_servicebus_namespace:
   holds: data
   identity: [name]
   restore: "nothing; only those who sent the messages can send them again"
   routine: [capacity, minimum_tls_version]
+  notes:
+    - effect: clients that use an access key or a signature made with one are locked out
+      to: "false"
+      changes: [local_auth_enabled]
+  hardening:
+    local_auth_enabled: {safe: "false"}
 azurerm_servicebus_queue:
   holds: data
   standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}
   acts: {forward_to: {unsafe: "?*"}}
+  effect: "messages are forwarded there, and receivers no longer get them here"
   identity: [name]
   restore: "nothing; only those who sent the messages can send them again"
   routine: [lock_duration, max_delivery_count, max_message_size_in_kilobytes, max_size_in_megabytes]
@@ -605,6 +772,7 @@ azurerm_servicebus_subscription:
   holds: data
   standards: {auto_delete_on_idle: {safe: increasing, floor: 1, absent: forever}, default_message_ttl: {safe: increasing, floor: 1, absent: forever}}
   acts: {forward_to: {unsafe: "?*"}}
+  effect: "messages are forwarded there, and receivers no longer get them here"
   identity: [name]
   restore: "nothing; only those who sent the messages can send them again"
   routine: [lock_duration, max_delivery_count]
@@ -623,6 +791,12 @@ azurerm_eventhub_namespace:
   identity: [name]
   restore: "nothing; only those who sent the messages can send them again"
   routine: [auto_inflate_enabled, capacity, maximum_throughput_units, minimum_tls_version]
+  notes:
+    - effect: clients that use an access key or a signature made with one are locked out
+      to: "false"
+      changes: [local_authentication_enabled]
+  hardening:
+    local_authentication_enabled: {safe: "false"}
 azurerm_eventhub:
   holds: data
   backups: {message_retention: {safe: increasing, floor: 1}, retention_description.retention_time_in_hours: {safe: increasing, floor: 1}}
@@ -637,7 +811,7 @@ azurerm_log_analytics_workspace:
   restore: "soft delete within 14 days, unless it was deleted for good"
   routine: [reservation_capacity_in_gb_per_day]
 # The table is there already, with what it holds; this only says for how long.
-azurerm_log_analytics_workspace_table: {holds: nothing, protects: {holds: data, by: workspace_id}, backups: {retention_in_days: {safe: increasing, floor: 1}, total_retention_in_days: {safe: increasing, floor: 1}}, acts: {retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, total_retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, identity: [workspace_id, name]}
+azurerm_log_analytics_workspace_table: {holds: nothing, protects: {holds: data, by: workspace_id}, backups: {retention_in_days: {safe: increasing, floor: 1}, total_retention_in_days: {safe: increasing, floor: 1}}, acts: {retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, total_retention_in_days: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, effect: older logs are deleted, identity: [workspace_id, name]}
 azurerm_log_analytics_workspace_table_custom_log: {holds: data, backups: {retention_in_days: {safe: increasing, floor: 1}, total_retention_in_days: {safe: increasing, floor: 1}}, identity: [workspace_id, name]}
 azurerm_application_insights: {holds: data, backups: {retention_in_days: {safe: increasing, floor: 30}}, identity: [name]}
 azurerm_log_analytics_cluster: {holds: data, identity: [name]}
@@ -687,8 +861,20 @@ azurerm_network_security_rule:
     destination_port_range: {safe: unchanged, when: {access: Deny}}
     destination_port_ranges: {safe: unchanged, when: {access: Deny}}
   identity: [name]
-azurerm_subnet_network_security_group_association: {holds: nothing, protects: {holds: network, by: subnet_id}}
-azurerm_network_interface_security_group_association: {holds: nothing, protects: {holds: network, by: network_interface_id}}
+azurerm_subnet_network_security_group_association:
+  holds: nothing
+  protects: {holds: network, by: subnet_id}
+  notes:
+    - effect: "the subnet's traffic is filtered by that group, and whatever the group does not allow is blocked"
+      target: subnet_id
+      changes: [network_security_group_id]
+azurerm_network_interface_security_group_association:
+  holds: nothing
+  protects: {holds: network, by: network_interface_id}
+  notes:
+    - effect: "the interface's traffic is filtered by that group, and whatever the group does not allow is blocked"
+      target: network_interface_id
+      changes: [network_security_group_id]
 # "AlwaysAllow" lets in past every security group.
 azurerm_network_manager_admin_rule: {holds: network, doors: [{sources: source.address_prefix, ports: destination_port_ranges, when: {direction: Inbound, action: AlwaysAllow}, unless: source.address_prefix}], identity: [name]}
 azurerm_network_security_perimeter_access_rule: {holds: network, doors: [{sources: [address_prefixes, service_tags], when: {direction: Inbound}}], identity: [name]}

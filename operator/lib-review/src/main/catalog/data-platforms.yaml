@@ -51,7 +51,7 @@ snowflake_view: {holds: routing, standards: {is_secure: {safe: "true"}}, identit
 snowflake_materialized_view: {holds: routing, standards: {is_secure: {safe: "true"}}, identity: [database, schema, name]}
 snowflake_warehouse: {holds: compute, identity: [name]}
 "snowflake_file_format*": {holds: nothing, identity: [database, schema, name]}
-snowflake_task: {holds: actor, acts: {sql_statement: {unsafe: "*"}, started: {unsafe: "true"}}, identity: [database, schema, name]}
+snowflake_task: {holds: actor, acts: {sql_statement: {unsafe: "*"}, started: {unsafe: "true"}}, effect: "the task's SQL runs on its schedule, and can change or delete data", identity: [database, schema, name]}
 snowflake_account_role: {holds: identity, identity: [name]}
 snowflake_database_role: {holds: identity, identity: [database, name]}
 snowflake_user: {holds: identity, identity: [name]}

@@ -26,6 +26,20 @@ google_sql_database_instance:
     settings.disk_autoresize_limit, settings.disk_size, settings.edition, settings.insights_config,
     settings.ip_configuration.authorized_networks.name, settings.maintenance_window, settings.password_validation_policy, settings.tier,
     settings.version]
+  notes:
+    - effect: clients that connect without a Cloud SQL connector are locked out
+      to: REQUIRED
+      changes: [settings.connector_enforcement]
+    - effect: "clients that connect without TLS, or without a required certificate, are locked out"
+      to: [ENCRYPTED_ONLY, TRUSTED_CLIENT_CERTIFICATE_REQUIRED]
+      changes: [settings.ip_configuration.ssl_mode]
+    - effect: "the database restarts during the apply, and drops its connections"
+      changes: [
+        database_version, maintenance_version, settings.availability_type, settings.backup_configuration.binary_log_enabled,
+        settings.backup_configuration.point_in_time_recovery_enabled, settings.data_cache_config.data_cache_enabled, settings.edition,
+        settings.insights_config.query_string_length, settings.tier]
+    - effect: the database restarts during the apply if one of the changed flags requires it
+      changes: [settings.database_flags]
 google_sql_database: {holds: data, identity: [instance, name], restore: "a backup or a point in time of its instance, into another instance"}
 google_sql_user:
   holds: secrets
@@ -50,6 +64,11 @@ google_alloydb_instance:
   identity: [instance_id]
   filled: [network_config]
   routine: [database_flags, display_name, machine_config, query_insights_config, read_pool_config]
+  notes:
+    - effect: "the database restarts during the apply, and drops its connections"
+      changes: [machine_config.cpu_count, machine_config.machine_type]
+    - effect: the database restarts during the apply if one of the changed flags requires it
+      changes: [database_flags]
 google_spanner_instance:
   holds: data
   protections: {force_destroy: {safe: "false"}}
@@ -63,6 +82,7 @@ google_spanner_database:
   protections: {deletion_protection: {safe: "true"}, enable_drop_protection: {safe: "true"}}
   backups: {version_retention_period: {safe: increasing, floor: 3600}}
   acts: {ddl: {unsafe: ["*drop table*", "*drop schema*", "*alter table * drop *", "*alter table * row deletion*", "*alter table * ttl *"]}}
+  effect: "the statement runs during the apply, and can delete data"
   identity: [name]
   restore: "a backup, into a new database"
 google_spanner_backup_schedule: {holds: nothing, protects: {holds: data, by: database}, backups: {retention_duration: {safe: increasing, floor: 1}, spec.cron_spec.text: {safe: unchanged}}}
@@ -81,7 +101,7 @@ google_bigtable_table:
   identity: [name]
   restore: "a backup, or undelete within seven days"
   routine: [automated_backup_policy.frequency]
-google_bigtable_gc_policy: {holds: nothing, acts: {max_age.duration: {unsafe: "*"}, max_version.number: {unsafe: "*"}, gc_rules: {unsafe: "*"}}, filled: [max_age], configures: table, expires: [{after: [max_age.duration, max_age.days, max_version.number, gc_rules], only: [instance_name, column_family, mode]}]}
+google_bigtable_gc_policy: {holds: nothing, acts: {max_age.duration: {unsafe: "*"}, max_version.number: {unsafe: "*"}, gc_rules: {unsafe: "*"}}, effect: "cells that are older, or beyond that number of versions, are deleted", filled: [max_age], configures: table, expires: [{after: [max_age.duration, max_age.days, max_version.number, gc_rules], only: [instance_name, column_family, mode]}]}
 google_firestore_database:
   holds: data
   protections: {delete_protection_state: {safe: DELETE_PROTECTION_ENABLED}}
@@ -90,7 +110,7 @@ google_firestore_database:
   restore: "a backup or an export, into a new database"
   routine: [concurrency_mode]
 google_firestore_backup_schedule: {holds: nothing, protects: {holds: data, by: database}, backups: {retention: {safe: increasing, floor: 1}}}
-google_firestore_field: {holds: nothing, acts: {ttl_config.state: {unsafe: "*"}}, configures: database, expires: [{after: ttl_config.state, only: [collection, field]}]}
+google_firestore_field: {holds: nothing, acts: {ttl_config.state: {unsafe: "*"}}, effect: documents are deleted once the time in this field has passed, configures: database, expires: [{after: ttl_config.state, only: [collection, field]}]}
 google_firestore_user_creds: {holds: secrets, credential: "true", identity: [database, name], restore: "nothing; a new one is another credential, and each client has to get it"}
 google_redis_instance:
   holds: data
@@ -99,6 +119,9 @@ google_redis_instance:
   identity: [name]
   restore: "an exported RDB file"
   routine: [display_name, maintenance_policy, maintenance_version, memory_size_gb, read_replicas_mode, redis_version, replica_count]
+  notes:
+    - effect: "the nodes restart or are exchanged, and clients lose their connections"
+      changes: [maintenance_version, memory_size_gb, redis_version]
 google_redis_cluster:
   holds: data
   protections: {deletion_protection_enabled: {safe: "true"}}
@@ -130,12 +153,12 @@ google_vertex_ai_feature_online_store: {holds: data, protections: {force_destroy
 google_vertex_ai_index: {holds: data, identity: [display_name], restore: "writing its vectors again, from what they were made of"}
 google_vertex_ai_tensorboard: {holds: data, identity: [display_name]}
 # Each region has this setting anyway; the tier `unprovisioned` deletes all that the service holds there.
-google_vertex_ai_rag_engine_config: {holds: data, acts: {rag_managed_db_config.unprovisioned: {unsafe: an empty object}}, beyond: "true", identity: [region], restore: nothing}
+google_vertex_ai_rag_engine_config: {holds: data, acts: {rag_managed_db_config.unprovisioned: {unsafe: an empty object}}, effect: all RAG Engine data in the region is deleted, beyond: "true", identity: [region], restore: nothing}
 google_vector_search_collection: {holds: data, identity: [collection_id], restore: "writing its vectors again, from what they were made of"}
 google_discovery_engine_data_store: {holds: data, identity: [data_store_id], restore: "indexing its documents again, from where they came"}
 google_discovery_engine_data_connector: {holds: data, identity: [collection_id], restore: "indexing its documents again, from where they came"}
 google_document_ai_processor: {holds: data, identity: [display_name]}
-google_chronicle_data_table: {holds: data, acts: {row_time_to_live: {unsafe: "*"}}, identity: [data_table_id], restore: an export that was made before, expires: [{after: row_time_to_live}]}
+google_chronicle_data_table: {holds: data, acts: {row_time_to_live: {unsafe: "*"}}, effect: rows are deleted after that time, identity: [data_table_id], restore: an export that was made before, expires: [{after: row_time_to_live}]}
 google_oracle_database_autonomous_database: {holds: data, protections: {deletion_protection: {safe: "true"}}, backups: {properties.backup_retention_period_days: {safe: increasing, floor: 1}}, identity: [autonomous_database_id], restore: a backup that lies outside of it}
 google_oracle_database_db_system: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [db_system_id], restore: a backup that lies outside of it}
 google_oracle_database_cloud_vm_cluster: {holds: data, protections: {deletion_protection: {safe: "true"}}, identity: [cloud_vm_cluster_id], restore: a backup that lies outside of it}
@@ -152,7 +175,8 @@ google_bigquery_dataset:
   holds: data
   protections: {delete_contents_on_destroy: {safe: "false"}}
   backups: {max_time_travel_hours: {safe: increasing, floor: 48}}
-  acts: {default_table_expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, default_partition_expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, default_encryption_configuration.kms_key_name: {unsafe: "*"}}
+  acts: {default_table_expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, default_partition_expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}, default_encryption_configuration.kms_key_name: {unsafe: "*", effect: whoever controls that key can make newly written data unreadable}}
+  effect: new tables or partitions are deleted after that time
   exposures: {access.special_group: {unsafe: [allUsers, allAuthenticatedUsers]}, access.iam_member: {unsafe: [allUsers, allAuthenticatedUsers]}}
   privileges: {access.domain: {unsafe: "?*"}}
   filled: [access]
@@ -167,13 +191,15 @@ google_bigquery_table:
   where: {type: {VIEW: routing}}
   contents: {schema.name: {safe: unchanged}}
   protections: {deletion_protection: {safe: "true"}}
-  acts: {expiration_time: {unsafe: "*"}, time_partitioning.expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}
+  acts: {expiration_time: {unsafe: "*"}, time_partitioning.expiration_ms: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"], effect: older partitions are deleted}}
+  effect: the table is deleted at that time
   identity: [table_id]
   restore: "a table snapshot, or time travel (seven days at most)"
   expires: [{after: [expiration_time, time_partitioning.expiration_ms]}]
   routine: [
     clustering, friendly_name, max_staleness, require_partition_filter, schema.fields.mode, schema.fields.type, schema.mode, schema.type,
     table_constraints, view]
+  filled: [time_partitioning.expiration_ms]
 google_bigquery_job:
   holds: actor
   replace: new-version
@@ -195,7 +221,8 @@ google_storage_bucket:
     uniform_bucket_level_access: {safe: "true"}
     public_access_prevention: {safe: enforced}
   backups: {versioning.enabled: {safe: "true"}, soft_delete_policy.retention_duration_seconds: {safe: increasing, floor: 1}, retention_policy.retention_period: {safe: increasing, floor: 1}, default_event_based_hold: {safe: "true"}}
-  acts: {lifecycle_rule.action.type: {unsafe: Delete}, retention_policy.is_locked: {unsafe: "true"}, encryption.default_kms_key_name: {unsafe: "*"}}
+  acts: {lifecycle_rule.action.type: {unsafe: Delete}, retention_policy.is_locked: {unsafe: "true", effect: "nobody can ever shorten the retention period, or delete an object before it ends"}, encryption.default_kms_key_name: {unsafe: "*", effect: whoever controls that key can make newly written data unreadable}}
+  effect: "matching objects are deleted, including those that exist today"
   identity: [name]
   restore: "soft delete, while its time lasts (seven days unless it was changed): the bucket first, then its objects"
   expires:
@@ -206,6 +233,27 @@ google_storage_bucket:
       prefix: condition.matches_prefix
       only: [condition.matches_suffix, condition.matches_storage_class, condition.created_before, condition.custom_time_before, condition.noncurrent_time_before]
   routine: [autoclass, cors, lifecycle_rule.action.storage_class, logging, rpo, storage_class, website]
+  notes:
+    - effect: all access that only an ACL grants ends
+      to: "true"
+      changes: [uniform_bucket_level_access]
+    - effect: anyone who relies on public access to the bucket loses it
+      to: enforced
+      changes: [public_access_prevention]
+    - effect: uploads with a key that the client supplies fail
+      to: FullyRestricted
+      changes: [encryption.customer_supplied_encryption_enforcement_config.restriction_mode]
+  disrupts:
+    - effect: "clients from all other networks are locked out, perhaps even the run that would have to revert this"
+      to: Enabled
+      changes: [ip_filter.mode]
+  locks:
+    - effect: "nobody can delete an object before that period ends, and the locked period can never be shortened"
+      when: {retention_policy.is_locked: "true"}
+      changes: [retention_policy.retention_period]
+  hardening:
+    encryption.customer_supplied_encryption_enforcement_config.restriction_mode: {safe: FullyRestricted}
+  filled: [encryption.customer_supplied_encryption_enforcement_config.effective_time]
 google_storage_bucket_object:
   holds: data
   replace: new-version
@@ -216,16 +264,20 @@ google_storage_bucket_object:
   routine: [
     cache_control, content, content_disposition, content_encoding, content_language, content_type, detect_md5hash, metadata, source,
     source_md5hash]
+  locks:
+    - effect: nobody can delete this object before that time
+      when: {retention.mode: Locked}
+      changes: [retention.mode, retention.retain_until_time]
 google_storage_folder: {holds: nothing, where: {force_destroy: {"true": data}}, protections: {force_destroy: {safe: "false"}}, identity: [bucket, name]}
 google_storage_bucket_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_storage_bucket_iam_policy: {holds: identity, privileges: {policy_data: {unsafe: "*"}}, overwrites: "true"}
 google_storage_bucket_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/storage.admin, roles/storage.legacyBucketOwner]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
-google_storage_bucket_acl: {holds: identity, exposures: {predefined_acl: {unsafe: ["public*", "authenticated*"]}, role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}, filled: [role_entity]}
+google_storage_bucket_acl: {holds: identity, exposures: {predefined_acl: {unsafe: ["public*", "authenticated*"]}, role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}, filled: [role_entity], overwrites: "true", grants: [bucket]}
 google_storage_bucket_access_control: {holds: identity, exposures: {entity: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_storage_object_access_control: {holds: identity, exposures: {entity: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-google_storage_default_object_acl: {holds: identity, exposures: {role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}}
+google_storage_default_object_acl: {holds: identity, exposures: {role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}, overwrites: "true", grants: [bucket]}
 google_storage_default_object_access_control: {holds: identity, exposures: {entity: {unsafe: [allUsers, allAuthenticatedUsers]}}}
-google_storage_object_acl: {holds: identity, exposures: {predefined_acl: {unsafe: ["public*", "authenticated*"]}, role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}, filled: [role_entity]}
+google_storage_object_acl: {holds: identity, exposures: {predefined_acl: {unsafe: ["public*", "authenticated*"]}, role_entity: {unsafe: ["*:allUsers", "*:allAuthenticatedUsers"]}}, filled: [role_entity], overwrites: "true", grants: [bucket, object]}
 google_storage_hmac_key: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 google_storage_transfer_job:
   holds: actor
@@ -268,6 +320,7 @@ google_artifact_registry_repository:
   holds: data
   standards: {docker_config.immutable_tags: {safe: "true"}}
   acts: {cleanup_policies.action: {unsafe: DELETE}, cleanup_policy_dry_run: {unsafe: "false"}}
+  effect: "the cleanup policies delete matching artifacts, even those that are in use"
   identity: [repository_id]
   restore: "pushing its images again, where somebody still has them"
   routine: [vulnerability_scanning_config]
@@ -289,7 +342,15 @@ google_compute_region_instant_snapshot: {holds: data, identity: [name], restore:
 google_parallelstore_instance: {holds: data, identity: [instance_id], restore: a copy of its objects elsewhere}
 google_lustre_instance: {holds: data, identity: [instance_id], restore: a copy of its objects elsewhere}
 google_filestore_snapshot: {holds: data, identity: [name], restore: "nothing; a copy that is deleted is gone"}
-google_backup_dr_backup_vault: {holds: data, protections: {force_delete: {safe: "false"}, ignore_inactive_datasources: {safe: "false"}, ignore_backup_plan_references: {safe: "false"}}, backups: {backup_minimum_enforced_retention_duration: {safe: increasing, floor: 1}}, identity: [backup_vault_id], restore: copies of its backups in another vault}
+google_backup_dr_backup_vault:
+  holds: data
+  protections: {force_delete: {safe: "false"}, ignore_inactive_datasources: {safe: "false"}, ignore_backup_plan_references: {safe: "false"}}
+  backups: {backup_minimum_enforced_retention_duration: {safe: increasing, floor: 1}}
+  identity: [backup_vault_id]
+  restore: copies of its backups in another vault
+  locks:
+    - effect: from that time nobody can shorten the vault's minimum retention
+      changes: [effective_time]
 
 # clusters and compute
 google_container_cluster:
@@ -310,6 +371,9 @@ google_container_cluster:
     cluster_autoscaling.resource_limits, cost_management_config, logging_config, maintenance_policy,
     master_authorized_networks_config.cidr_blocks.display_name, min_master_version, monitoring_config, node_pool.autoscaling,
     node_pool.node_count, node_pool.version, node_version, notification_config, release_channel, vertical_pod_autoscaling]
+  hardening:
+    security_posture_config.mode: {safe: DISABLED < BASIC < ENTERPRISE}
+    security_posture_config.vulnerability_mode: {safe: VULNERABILITY_DISABLED < VULNERABILITY_BASIC < VULNERABILITY_ENTERPRISE}
 google_container_node_pool: {holds: compute, identity: [name]}
 google_container_aws_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
 google_container_azure_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
@@ -317,9 +381,27 @@ google_edgecontainer_cluster: {holds: data, identity: [name], restore: "nothing;
 google_gkeonprem_vmware_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
 google_gkeonprem_bare_metal_cluster: {holds: data, identity: [name], restore: "nothing; a cluster takes what runs in it along"}
 google_gke_hub_scope_rbac_role_binding: {holds: identity, privileges: {role.predefined_role: {unsafe: ADMIN}}, holders: [user, group]}
-google_gke_backup_backup_plan: {holds: nothing, protects: {holds: data, by: cluster}, backups: {retention_policy.backup_retain_days: {safe: increasing, floor: 1}, backup_schedule.cron_schedule: {safe: unchanged}, backup_schedule.paused: {safe: "false"}, deactivated: {safe: "false"}, backup_config.include_volume_data: {safe: "true"}}}
+google_gke_backup_backup_plan:
+  holds: nothing
+  protects: {holds: data, by: cluster}
+  backups: {retention_policy.backup_retain_days: {safe: increasing, floor: 1}, backup_schedule.cron_schedule: {safe: unchanged}, backup_schedule.paused: {safe: "false"}, deactivated: {safe: "false"}, backup_config.include_volume_data: {safe: "true"}}
+  locks:
+    - effect: nobody can ever change the backup plan's retention policy
+      changes: [retention_policy.locked]
 # As on AWS: machines are replaced with their boot disk, and attached disks are things of their own.
-google_compute_instance: {holds: compute, protections: {deletion_protection: {safe: "true"}}, standards: {desired_status: {safe: not TERMINATED}}, exposures: {network_interface.access_config.network_tier: {unsafe: "*"}, network_interface.ipv6_access_config.network_tier: {unsafe: "*"}}, privileges: {metadata.ssh-keys: {unsafe: "?*"}}, identity: [name], restore: a snapshot of its disks}
+google_compute_instance:
+  holds: compute
+  protections: {deletion_protection: {safe: "true"}}
+  standards: {desired_status: {safe: not TERMINATED}}
+  exposures: {network_interface.access_config.network_tier: {unsafe: "*"}, network_interface.ipv6_access_config.network_tier: {unsafe: "*"}}
+  privileges: {metadata.ssh-keys: {unsafe: "?*"}}
+  identity: [name]
+  restore: a snapshot of its disks
+  notes:
+    - effect: "the server restarts: the provider stops it during the apply, and starts it again"
+      changes: [
+        advanced_machine_features, enable_display, machine_type, min_cpu_platform, service_account.email, service_account.scopes,
+        shielded_instance_config]
 google_compute_instance_template: {holds: nothing, replace: new-version}
 google_compute_region_instance_template: {holds: nothing, replace: new-version}
 google_compute_instance_group_manager: {holds: compute, backups: {stateful_disk.delete_rule: {safe: NEVER}}, identity: [name]}
@@ -351,7 +433,7 @@ google_vmwareengine_private_cloud: {holds: data, identity: [name]}
 google_vmwareengine_cluster: {holds: data, identity: [parent, name], restore: a backup that lies outside of it}
 google_looker_instance: {holds: data, identity: [name], restore: an export that was made before}
 google_app_engine_application: {holds: data}
-google_dataproc_cluster: {holds: data, acts: {cluster_config.lifecycle_config.idle_delete_ttl: {unsafe: "*"}, cluster_config.lifecycle_config.auto_delete_time: {unsafe: "*"}}, identity: [name], restore: what its jobs wrote to storage outside of it, expires: [{after: [cluster_config.lifecycle_config.idle_delete_ttl, cluster_config.lifecycle_config.auto_delete_time]}], filled: [cluster_config]}
+google_dataproc_cluster: {holds: data, acts: {cluster_config.lifecycle_config.idle_delete_ttl: {unsafe: "*"}, cluster_config.lifecycle_config.auto_delete_time: {unsafe: "*"}}, effect: the cluster is deleted with its disks when that time is up, identity: [name], restore: what its jobs wrote to storage outside of it, expires: [{after: [cluster_config.lifecycle_config.idle_delete_ttl, cluster_config.lifecycle_config.auto_delete_time]}], filled: [cluster_config]}
 
 # keys, secrets and identity
 google_kms_key_ring: {holds: keys, identity: [name]}
@@ -373,12 +455,13 @@ google_secret_manager_secret:
   protections: {deletion_protection: {safe: "true"}}
   backups: {version_destroy_ttl: {safe: increasing, floor: 1}}
   acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}
+  effect: the secret is deleted with all its versions when that time is up
   identity: [secret_id]
   restore: "its value, where somebody still has it"
   expires: [{after: [ttl, expire_time]}]
   routine: [annotations, rotation, topics, version_aliases]
 google_secret_manager_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}, restore: "its value, where somebody still has it"}
-google_secret_manager_regional_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, identity: [secret_id], restore: "its value, where somebody still has it", expires: [{after: [ttl, expire_time]}]}
+google_secret_manager_regional_secret: {holds: secrets, protections: {deletion_protection: {safe: "true"}}, backups: {version_destroy_ttl: {safe: increasing, floor: 1}}, acts: {ttl: {unsafe: "*"}, expire_time: {unsafe: "*"}}, effect: the secret is deleted with all its versions when that time is up, identity: [secret_id], restore: "its value, where somebody still has it", expires: [{after: [ttl, expire_time]}]}
 google_secret_manager_regional_secret_version: {holds: secrets, replace: new-version, identity: [secret], standards: {enabled: {safe: "true"}}, restore: "its value, where somebody still has it"}
 google_secret_manager_secret_iam_member: {holds: identity, privileges: {member: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {member: {unsafe: [allUsers, allAuthenticatedUsers]}}}
 google_secret_manager_secret_iam_binding: {holds: identity, holders: [members], privileges: {members: {unsafe: ["user:*", "domain:*", "group:*@googlegroups.com"]}, role: {unsafe: ["projects/*/roles/*", "organizations/*/roles/*", roles/owner, roles/editor, roles/secretmanager.admin]}}, exposures: {members: {unsafe: [allUsers, allAuthenticatedUsers]}}, overwrites: "true"}
@@ -423,7 +506,16 @@ google_org_policy_policy: {holds: nothing, protects: {holds: identity, by: paren
 google_project_organization_policy: {holds: nothing, protects: {holds: identity, by: project}, protections: {boolean_policy.enforced: {safe: "true"}}, privileges: {boolean_policy.enforced: {unsafe: "false"}, list_policy.allow.all: {unsafe: "true"}, restore_policy.default: {unsafe: "true"}}}
 google_folder_organization_policy: {holds: nothing, protects: {holds: identity, by: folder}, protections: {boolean_policy.enforced: {safe: "true"}}, privileges: {boolean_policy.enforced: {unsafe: "false"}, list_policy.allow.all: {unsafe: "true"}, restore_policy.default: {unsafe: "true"}}}
 google_organization_policy: {holds: nothing, protects: {holds: identity, by: org_id}, protections: {boolean_policy.enforced: {safe: "true"}}, privileges: {boolean_policy.enforced: {unsafe: "false"}, list_policy.allow.all: {unsafe: "true"}, restore_policy.default: {unsafe: "true"}}}
-google_iam_deny_policy: {holds: nothing, protects: {holds: identity, by: parent}, protections: {rules.deny_rule.denied_permissions: {safe: unchanged}, rules.deny_rule.denied_principals: {safe: unchanged}}, privileges: {rules.deny_rule.exception_principals: {unsafe: "*"}, rules.deny_rule.exception_permissions: {unsafe: "*"}, rules.deny_rule.denial_condition.expression: {unsafe: "*"}}}
+google_iam_deny_policy:
+  holds: nothing
+  protects: {holds: identity, by: parent}
+  protections: {rules.deny_rule.denied_permissions: {safe: unchanged}, rules.deny_rule.denied_principals: {safe: unchanged}}
+  privileges: {rules.deny_rule.exception_principals: {unsafe: "*"}, rules.deny_rule.exception_permissions: {unsafe: "*"}, rules.deny_rule.denial_condition.expression: {unsafe: "*"}}
+  disrupts:
+    - effect: "everyone but the listed exceptions loses the denied permissions, perhaps even the administrators who would have to fix it"
+      when: {rules.deny_rule.denied_principals: "principalSet://goog/public:all"}
+      target: parent
+      changes: [rules.deny_rule.denied_principals, rules.deny_rule.denied_permissions]
 google_privileged_access_manager_entitlement: {holds: identity, privileges: {privileged_access.gcp_iam_access.role_bindings.role: {unsafe: "*"}}, holders: [eligible_users.principals], identity: [entitlement_id]}
 google_project_default_service_accounts: {holds: actor, acts: {action: {unsafe: "*"}}, beyond: "true"}
 # Who may log in to every machine of the project, and what these run when they start.
@@ -434,12 +526,26 @@ google_active_directory_domain: {holds: data, protections: {deletion_protection:
 google_active_directory_domain_trust: {holds: identity, privileges: {target_domain_name: {unsafe: "*"}}, identity: [domain, target_domain_name]}
 google_cloud_identity_group: {holds: identity, identity: [group_key.id]}
 google_cloud_identity_group_membership: {holds: identity, privileges: {roles.name: {unsafe: [OWNER, MANAGER]}}}
-google_clouddomains_registration: {holds: data, acts: {dns_settings.custom_dns.name_servers: {unsafe: "*"}}, standards: {management_settings.preferred_renewal_method: {safe: AUTOMATIC_RENEWAL}, management_settings.transfer_lock_state: {safe: LOCKED}}, identity: [domain_name]}
+google_clouddomains_registration: {holds: data, acts: {dns_settings.custom_dns.name_servers: {unsafe: "*"}}, effect: those name servers answer for the whole domain, standards: {management_settings.preferred_renewal_method: {safe: AUTOMATIC_RENEWAL}, management_settings.transfer_lock_state: {safe: LOCKED}}, identity: [domain_name]}
 google_identity_platform_tenant: {holds: data, restore: nothing; a tenant takes its users along}
 google_privateca_ca_pool: {holds: keys, identity: [name]}
-google_access_context_manager_service_perimeter: {holds: nothing, protects: {holds: data, by: parent}, exposures: {status.ingress_policies.ingress_from.identity_type: {unsafe: ANY_IDENTITY}}}
-google_access_context_manager_service_perimeters: {holds: nothing, protects: {holds: data, by: parent}, exposures: {service_perimeters.status.ingress_policies.ingress_from.identity_type: {unsafe: "ANY_*"}}, overwrites: "true"}
-google_access_context_manager_service_perimeter_resource: {holds: nothing, protects: {holds: data, by: resource}}
+google_access_context_manager_service_perimeter:
+  holds: nothing
+  protects: {holds: data, by: parent}
+  exposures: {status.ingress_policies.ingress_from.identity_type: {unsafe: ANY_IDENTITY}}
+  disrupts:
+    - effect: clients outside the perimeter lose access to the restricted services
+      to: "?*"
+      target: parent
+      changes: [status.resources, status.restricted_services]
+google_access_context_manager_service_perimeters: {holds: nothing, protects: {holds: data, by: parent}, exposures: {service_perimeters.status.ingress_policies.ingress_from.identity_type: {unsafe: "ANY_*"}}, overwrites: "true", acts: {parent: {unsafe: "*"}}, effect: all perimeters of that access policy that are not listed here are deleted}
+google_access_context_manager_service_perimeter_resource:
+  holds: nothing
+  protects: {holds: data, by: resource}
+  disrupts:
+    - effect: clients outside the perimeter lose access to the restricted services
+      target: resource
+      changes: [resource]
 google_access_context_manager_service_perimeter_ingress_policy: {holds: identity, privileges: {ingress_from.identity_type: {unsafe: "ANY_*"}}}
 google_access_context_manager_service_perimeter_egress_policy: {holds: identity, privileges: {egress_from.identity_type: {unsafe: "ANY_*"}}}
 google_folder_iam_member: {holds: identity, privileges: {role: {unsafe: "*"}}}
@@ -535,6 +641,7 @@ google_pubsub_subscription:
   holds: data
   backups: {message_retention_duration: {safe: increasing, floor: 600}}
   acts: {expiration_policy.ttl: {unsafe: "*s"}}
+  effect: the subscription is deleted with its messages after that long without activity
   exposures: {push_config.push_endpoint: {unsafe: "?*"}}
   filled: [expiration_policy]
   identity: [name]
@@ -552,6 +659,7 @@ google_managed_kafka_topic:
   holds: data
   standards: {configs: {safe: unchanged}}
   acts: {configs: {unsafe: "*"}}
+  effect: the topic may delete messages sooner; compare its retention and cleanup settings
   identity: [cluster, topic_id]
   restore: "nothing; only those who sent the messages can send them again"
   routine: [partition_count]
@@ -561,28 +669,35 @@ google_cloud_tasks_queue:
   identity: [name]
   restore: "nothing; only those who sent the messages can send them again"
   routine: [rate_limits, stackdriver_logging_config]
-google_logging_project_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
-google_logging_folder_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
-google_logging_organization_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
-google_logging_billing_account_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, identity: [name]}
-google_logging_project_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id], restore: undeleting it within 7 days}
+google_logging_project_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, effect: matching log entries no longer reach the destination, identity: [name]}
+google_logging_folder_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, effect: matching log entries no longer reach the destination, identity: [name]}
+google_logging_organization_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, effect: matching log entries no longer reach the destination, identity: [name]}
+google_logging_billing_account_sink: {holds: actor, standards: {disabled: {safe: "false"}, filter: {safe: unchanged}, destination: {safe: unchanged}}, acts: {exclusions.filter: {unsafe: "*"}}, effect: matching log entries no longer reach the destination, identity: [name]}
+google_logging_project_bucket_config:
+  holds: data
+  backups: {retention_days: {safe: increasing, floor: 1}}
+  identity: [bucket_id]
+  restore: undeleting it within 7 days
+  locks:
+    - effect: "nobody can ever change the retention period, or delete the bucket while it has logs"
+      changes: [locked]
 google_logging_folder_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id], restore: undeleting it within 7 days}
 google_logging_organization_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id], restore: undeleting it within 7 days}
 google_logging_billing_account_bucket_config: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [bucket_id], restore: undeleting it within 7 days}
-google_logging_project_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, beyond: "true", identity: [name]}
-google_logging_folder_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, beyond: "true", identity: [name]}
-google_logging_organization_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, beyond: "true", identity: [name]}
-google_logging_billing_account_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, beyond: "true", identity: [name]}
+google_logging_project_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, effect: matching log entries are no longer stored, beyond: "true", identity: [name]}
+google_logging_folder_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, effect: matching log entries are no longer stored, beyond: "true", identity: [name]}
+google_logging_organization_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, effect: matching log entries are no longer stored, beyond: "true", identity: [name]}
+google_logging_billing_account_exclusion: {holds: actor, acts: {filter: {unsafe: "*"}}, effect: matching log entries are no longer stored, beyond: "true", identity: [name]}
 google_monitoring_alert_policy: {holds: actor, protections: {enabled: {safe: "true"}}}
-google_cloud_scheduler_job: {holds: actor, standards: {paused: {safe: "false"}}, acts: {schedule: {unsafe: "*"}, http_target.uri: {unsafe: "*"}, http_target.http_method: {unsafe: "*"}, http_target.body: {unsafe: "*"}, pubsub_target.topic_name: {unsafe: "*"}, pubsub_target.data: {unsafe: "*"}}, identity: [name]}
+google_cloud_scheduler_job: {holds: actor, standards: {paused: {safe: "false"}}, acts: {schedule: {unsafe: "*"}, http_target.uri: {unsafe: "*"}, http_target.http_method: {unsafe: "*"}, http_target.body: {unsafe: "*"}, pubsub_target.topic_name: {unsafe: "*"}, pubsub_target.data: {unsafe: "*"}}, effect: "the target is called on this schedule, and can change or delete resources", identity: [name]}
 google_cloudbuild_trigger: {holds: actor, standards: {approval_config.approval_required: {safe: "true"}}, identity: [name]}
 google_workflows_workflow: {holds: actor, identity: [name]}
 google_dataflow_job: {holds: actor, acts: {template_gcs_path: {unsafe: "*"}}, beyond: "true", identity: [name]}
-google_data_pipeline_pipeline: {holds: actor, acts: {schedule_info.schedule: {unsafe: "*"}}, identity: [name]}
+google_data_pipeline_pipeline: {holds: actor, acts: {schedule_info.schedule: {unsafe: "*"}}, effect: the pipeline runs on that schedule, identity: [name]}
 google_dataproc_job: {holds: actor, replace: new-version, acts: {placement.cluster_name: {unsafe: "*"}}, beyond: "true"}
 google_dataproc_batch: {holds: actor, replace: new-version, acts: {pyspark_batch.main_python_file_uri: {unsafe: "*"}, spark_batch.main_jar_file_uri: {unsafe: "*"}, spark_batch.main_class: {unsafe: "*"}, spark_r_batch.main_r_file_uri: {unsafe: "*"}, spark_sql_batch.query_file_uri: {unsafe: "*"}}, beyond: "true"}
 google_colab_notebook_execution: {holds: actor, replace: new-version, acts: {gcs_output_uri: {unsafe: "*"}}, beyond: "true"}
-google_colab_schedule: {holds: actor, acts: {cron: {unsafe: "*"}, create_notebook_execution_job_request.notebook_execution_job.gcs_notebook_source.uri: {unsafe: "*"}}, identity: [display_name]}
+google_colab_schedule: {holds: actor, acts: {cron: {unsafe: "*"}, create_notebook_execution_job_request.notebook_execution_job.gcs_notebook_source.uri: {unsafe: "*"}}, effect: the notebook runs on that schedule, identity: [display_name]}
 # These run programs on every machine that they choose.
 google_os_config_patch_deployment: {holds: actor, acts: {patch_deployment_id: {unsafe: "*"}}, beyond: "true", identity: [patch_deployment_id]}
 google_os_config_os_policy_assignment: {holds: actor, acts: {os_policies.resource_groups: {unsafe: "*"}}, beyond: "true", identity: [name]}

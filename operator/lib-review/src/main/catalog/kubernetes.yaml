@@ -62,7 +62,7 @@ kubernetes_secret_v1:
   identity: [metadata.namespace, metadata.name]
   restore: "its value, where somebody still has it"
   routine: [binary_data, data]
-kubernetes_secret_v1_data: {holds: secrets, acts: {force: {unsafe: "true"}}, beyond: "true", identity: [metadata.namespace, metadata.name], restore: "its value, where somebody still has it"}
+kubernetes_secret_v1_data: {holds: secrets, acts: {force: {unsafe: "true"}}, effect: it overwrites keys of the Secret that something else manages, beyond: "true", identity: [metadata.namespace, metadata.name], restore: "its value, where somebody still has it"}
 # In `aws-auth` of EKS these say who is who in the cluster. What they say is read wherever it stands; here it matters that nobody
 # can read what is known only after apply.
 kubernetes_config_map: {holds: nothing, replace: new-version, privileges: {data.mapRoles: {unsafe: "system:masters"}, data.mapUsers: {unsafe: "system:masters"}}, identity: [metadata.namespace, metadata.name]}
@@ -72,12 +72,12 @@ kubernetes_deployment: {holds: compute, standards: {spec.template.spec.service_a
 kubernetes_deployment_v1: {holds: compute, standards: {spec.template.spec.service_account_name: {safe: unchanged}}, privileges: {spec.template.spec.container.security_context.privileged: {unsafe: "true"}, spec.template.spec.init_container.security_context.privileged: {unsafe: "true"}, spec.template.spec.host_pid: {unsafe: "true"}, spec.template.spec.host_network: {unsafe: "true"}, spec.template.spec.volume.host_path.path: {unsafe: "?*"}}, identity: [metadata.namespace, metadata.name]}
 kubernetes_daemonset: {holds: compute, standards: {spec.template.spec.service_account_name: {safe: unchanged}}, privileges: {spec.template.spec.container.security_context.privileged: {unsafe: "true"}, spec.template.spec.init_container.security_context.privileged: {unsafe: "true"}, spec.template.spec.host_pid: {unsafe: "true"}, spec.template.spec.host_network: {unsafe: "true"}, spec.template.spec.volume.host_path.path: {unsafe: "?*"}}, identity: [metadata.namespace, metadata.name]}
 kubernetes_daemon_set_v1: {holds: compute, standards: {spec.template.spec.service_account_name: {safe: unchanged}}, privileges: {spec.template.spec.container.security_context.privileged: {unsafe: "true"}, spec.template.spec.init_container.security_context.privileged: {unsafe: "true"}, spec.template.spec.host_pid: {unsafe: "true"}, spec.template.spec.host_network: {unsafe: "true"}, spec.template.spec.volume.host_path.path: {unsafe: "?*"}}, identity: [metadata.namespace, metadata.name]}
-kubernetes_pod: {holds: compute, acts: {spec.volume.persistent_volume_claim.claim_name: {unsafe: "?*"}}, identity: [metadata.namespace, metadata.name]}
-kubernetes_pod_v1: {holds: compute, acts: {spec.volume.persistent_volume_claim.claim_name: {unsafe: "?*"}}, identity: [metadata.namespace, metadata.name]}
-kubernetes_job: {holds: actor, replace: new-version, acts: {spec.template.spec.volume.persistent_volume_claim.claim_name: {unsafe: "?*"}}, standards: {spec.template.spec.container.command: {safe: unchanged}, spec.template.spec.container.args: {safe: unchanged}, spec.template.spec.init_container.command: {safe: unchanged}, spec.template.spec.init_container.args: {safe: unchanged}}, identity: [metadata.namespace, metadata.name]}
-kubernetes_job_v1: {holds: actor, replace: new-version, acts: {spec.template.spec.volume.persistent_volume_claim.claim_name: {unsafe: "?*"}}, standards: {spec.template.spec.container.command: {safe: unchanged}, spec.template.spec.container.args: {safe: unchanged}, spec.template.spec.init_container.command: {safe: unchanged}, spec.template.spec.init_container.args: {safe: unchanged}}, identity: [metadata.namespace, metadata.name]}
-kubernetes_cron_job: {holds: actor, acts: {spec.schedule: {unsafe: "*"}, spec.job_template.spec.template.spec.container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.container.args: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.args: {unsafe: "*"}}, identity: [metadata.namespace, metadata.name]}
-kubernetes_cron_job_v1: {holds: actor, acts: {spec.schedule: {unsafe: "*"}, spec.job_template.spec.template.spec.container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.container.args: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.args: {unsafe: "*"}}, identity: [metadata.namespace, metadata.name]}
+kubernetes_pod: {holds: compute, acts: {spec.volume.persistent_volume_claim.claim_name: {unsafe: "?*"}}, effect: the pod can change or delete the data on that volume, identity: [metadata.namespace, metadata.name]}
+kubernetes_pod_v1: {holds: compute, acts: {spec.volume.persistent_volume_claim.claim_name: {unsafe: "?*"}}, effect: the pod can change or delete the data on that volume, identity: [metadata.namespace, metadata.name]}
+kubernetes_job: {holds: actor, replace: new-version, acts: {spec.template.spec.volume.persistent_volume_claim.claim_name: {unsafe: "?*"}}, effect: the pod can change or delete the data on that volume, standards: {spec.template.spec.container.command: {safe: unchanged}, spec.template.spec.container.args: {safe: unchanged}, spec.template.spec.init_container.command: {safe: unchanged}, spec.template.spec.init_container.args: {safe: unchanged}}, identity: [metadata.namespace, metadata.name]}
+kubernetes_job_v1: {holds: actor, replace: new-version, acts: {spec.template.spec.volume.persistent_volume_claim.claim_name: {unsafe: "?*"}}, effect: the pod can change or delete the data on that volume, standards: {spec.template.spec.container.command: {safe: unchanged}, spec.template.spec.container.args: {safe: unchanged}, spec.template.spec.init_container.command: {safe: unchanged}, spec.template.spec.init_container.args: {safe: unchanged}}, identity: [metadata.namespace, metadata.name]}
+kubernetes_cron_job: {holds: actor, acts: {spec.schedule: {unsafe: "*"}, spec.job_template.spec.template.spec.container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.container.args: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.args: {unsafe: "*"}}, effect: the job's command runs on its schedule, identity: [metadata.namespace, metadata.name]}
+kubernetes_cron_job_v1: {holds: actor, acts: {spec.schedule: {unsafe: "*"}, spec.job_template.spec.template.spec.container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.container.args: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.command: {unsafe: "*"}, spec.job_template.spec.template.spec.init_container.args: {unsafe: "*"}}, effect: the job's command runs on its schedule, identity: [metadata.namespace, metadata.name]}
 kubernetes_service: {holds: routing, exposures: {spec.type: {unsafe: [LoadBalancer, NodePort]}, spec.external_ips: {unsafe: "?*"}}, doors: [{in: spec, sources: load_balancer_source_ranges, when: {type: LoadBalancer}}], identity: [metadata.namespace, metadata.name]}
 kubernetes_service_v1: {holds: routing, exposures: {spec.type: {unsafe: [LoadBalancer, NodePort]}, spec.external_ips: {unsafe: "?*"}}, doors: [{in: spec, sources: load_balancer_source_ranges, when: {type: LoadBalancer}}], identity: [metadata.namespace, metadata.name]}
 kubernetes_ingress_v1: {holds: routing, identity: [metadata.namespace, metadata.name]}
@@ -93,7 +93,7 @@ kubernetes_mutating_webhook_configuration_v1: {holds: actor, acts: {webhook.name
 # Whoever it names answers for a part of the cluster's API.
 kubernetes_api_service: {holds: routing, acts: {spec.service.name: {unsafe: "*"}}, beyond: "true", identity: [metadata.name]}
 kubernetes_api_service_v1: {holds: routing, acts: {spec.service.name: {unsafe: "*"}}, beyond: "true", identity: [metadata.name]}
-kubernetes_node_taint: {holds: nothing, acts: {taint.effect: {unsafe: NoExecute}}, beyond: "true", identity: [metadata.name]}
+kubernetes_node_taint: {holds: nothing, acts: {taint.effect: {unsafe: NoExecute}}, effect: pods that do not tolerate the taint are evicted from the node, beyond: "true", identity: [metadata.name]}
 kubernetes_horizontal_pod_autoscaler_v2: {holds: nothing, identity: [metadata.namespace, metadata.name]}
 kubernetes_pod_disruption_budget_v1: {holds: nothing, identity: [metadata.namespace, metadata.name]}
 kubernetes_token_request_v1: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
@@ -165,6 +165,7 @@ kubernetes_manifest:
   doors: [{in: manifest.spec.ingress, sources: from.ipBlock.cidr, ports: ports.port, protocol: ports.protocol, unless: from, when: {^manifest.kind: NetworkPolicy, ^manifest.apiVersion: networking.k8s.io/v1}}]
   exposures: {manifest.spec.type: {unsafe: [LoadBalancer, NodePort]}, manifest.spec.externalIPs: {unsafe: "?*"}}
   acts: {manifest.spec.schedule: {unsafe: "*"}, manifest.spec.suspend: {unsafe: "false"}, manifest.spec.jobTemplate.spec.template.spec.containers.command: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.containers.args: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.initContainers.command: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.initContainers.args: {unsafe: "*"}}
+  effect: the job's command runs on its schedule
   privileges:
     manifest.data.mapRoles: {unsafe: "system:masters"}
     manifest.data.mapUsers: {unsafe: "system:masters"}
@@ -244,6 +245,7 @@ kubectl_manifest:
   doors: [{in: manifest.spec.ingress, sources: from.ipBlock.cidr, ports: ports.port, protocol: ports.protocol, unless: from, when: {^manifest.kind: NetworkPolicy, ^manifest.apiVersion: networking.k8s.io/v1}}]
   exposures: {manifest.spec.type: {unsafe: [LoadBalancer, NodePort]}, manifest.spec.externalIPs: {unsafe: "?*"}}
   acts: {manifest.spec.schedule: {unsafe: "*"}, manifest.spec.suspend: {unsafe: "false"}, manifest.spec.jobTemplate.spec.template.spec.containers.command: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.containers.args: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.initContainers.command: {unsafe: "*"}, manifest.spec.jobTemplate.spec.template.spec.initContainers.args: {unsafe: "*"}}
+  effect: the job's command runs on its schedule
   privileges:
     manifest.data.mapRoles: {unsafe: "system:masters"}
     manifest.data.mapUsers: {unsafe: "system:masters"}

@@ -49,8 +49,13 @@ cloudflare_queue:
   routine: [settings.delivery_delay]
 cloudflare_r2_managed_domain: {holds: routing, exposures: {enabled: {unsafe: "true"}}}
 cloudflare_r2_bucket_lock: {holds: nothing, protects: {holds: data, by: bucket_name}}
-cloudflare_r2_bucket_lifecycle: {holds: nothing, acts: {rules.delete_objects_transition.condition.max_age: {unsafe: "*"}}, configures: bucket_name, expires: [{in: rules, when: {enabled: "true"}, after: [delete_objects_transition.condition.max_age, delete_objects_transition.condition.date], prefix: conditions.prefix}]}
-cloudflare_workers_script: {holds: compute, acts: {migrations.deleted_classes: {unsafe: "?*"}}, identity: [script_name]}
+cloudflare_r2_bucket_lifecycle: {holds: nothing, acts: {rules.delete_objects_transition.condition.max_age: {unsafe: "*"}}, effect: "matching objects are deleted when they expire, including those that exist today", configures: bucket_name, expires: [{in: rules, when: {enabled: "true"}, after: [delete_objects_transition.condition.max_age, delete_objects_transition.condition.date], prefix: conditions.prefix}]}
+cloudflare_workers_script:
+  holds: compute
+  acts: {migrations.deleted_classes: {unsafe: "?*"}}
+  effect: the Durable Objects of those classes are deleted with their data
+  identity: [script_name]
+  contents: {migrations.deleted_classes: {safe: nothing new}, migrations.steps.deleted_classes: {safe: nothing new}}
 cloudflare_account_member: {holds: identity, privileges: {roles: {unsafe: "*"}}, identity: [email]}
 
 # GitHub and GitLab
@@ -91,7 +96,7 @@ github_membership: {holds: identity, privileges: {role: {unsafe: admin}}}
 github_team: {holds: identity, identity: [name]}
 github_repository_deploy_key: {holds: keys, credential: "true", restore: "the key, where somebody still has it"}
 github_actions_secret: {holds: secrets, replace: new-version, identity: [repository, secret_name], restore: "its value, where somebody still has it"}
-github_repository_webhook: {holds: actor, acts: {configuration.url: {unsafe: "*"}}}
+github_repository_webhook: {holds: actor, acts: {configuration.url: {unsafe: "*"}}, effect: the repository's events are sent to that URL}
 # A workflow runs with all secrets of its repository.
 github_repository_file: {holds: nothing, privileges: {file: {unsafe: ".github/workflows/*"}}, identity: [repository, branch, file]}
 github_repository_collaborators: {holds: identity, privileges: {user.permission: {unsafe: [admin, maintain]}, team.permission: {unsafe: [admin, maintain]}}, overwrites: "true", grants: [repository]}
@@ -107,7 +112,7 @@ github_codespaces_user_secret: {holds: secrets, replace: new-version, identity: 
 github_team_members: {holds: identity, overwrites: "true", grants: [team_id], privileges: {members.role: {unsafe: maintainer}}}
 github_team_membership: {holds: identity, privileges: {role: {unsafe: maintainer}}}
 github_actions_organization_permissions: {holds: nothing, protections: {allowed_actions: {safe: not all}}}
-gitlab_project: {holds: data, protections: {archive_on_destroy: {safe: "true"}}, exposures: {visibility_level: {unsafe: public}}, acts: {container_expiration_policy.enabled: {unsafe: "true"}}, identity: [name], restore: "restoring it while its deletion is pending, or an export"}
+gitlab_project: {holds: data, protections: {archive_on_destroy: {safe: "true"}}, exposures: {visibility_level: {unsafe: public}}, acts: {container_expiration_policy.enabled: {unsafe: "true"}}, effect: "matching images are deleted, even those that are in use", identity: [name], restore: "restoring it while its deletion is pending, or an export"}
 gitlab_group: {holds: data, exposures: {visibility_level: {unsafe: public}}, identity: [name], restore: nothing; a group takes its projects along}
 gitlab_branch: {holds: data, identity: [project, name], restore: "pushing it again from a clone"}
 gitlab_branch_protection: {holds: nothing, protects: {holds: data, by: project}, protections: {allow_force_push: {safe: "false"}, code_owner_approval_required: {safe: "true"}, push_access_level: {safe: not developer}, merge_access_level: {safe: not developer}}}
@@ -127,9 +132,9 @@ gitlab_project_protected_environment: {holds: nothing, protects: {holds: compute
 gitlab_project_approval_rule: {holds: nothing, protects: {holds: data, by: project}, protections: {approvals_required: {safe: increasing, floor: 1}}}
 gitlab_group_share_group: {holds: identity, privileges: {group_access: {unsafe: [owner, maintainer]}}}
 gitlab_project_share_group: {holds: identity, privileges: {group_access: {unsafe: [owner, maintainer]}}}
-gitlab_project_mirror: {holds: actor, acts: {url: {unsafe: "*"}}}
+gitlab_project_mirror: {holds: actor, acts: {url: {unsafe: "*"}}, effect: the repository is pushed to that URL}
 gitlab_user: {holds: identity, privileges: {is_admin: {unsafe: "true"}}, identity: [username]}
-gitlab_pipeline_schedule: {holds: actor, acts: {cron: {unsafe: "*"}}}
+gitlab_pipeline_schedule: {holds: actor, acts: {cron: {unsafe: "*"}}, effect: the pipeline runs on that schedule}
 
 # databases
 postgresql_database:
@@ -144,7 +149,7 @@ postgresql_grant: {holds: identity, privileges: {privileges: {unsafe: ALL}, role
 postgresql_default_privileges: {holds: identity, privileges: {privileges: {unsafe: ALL}, role: {unsafe: public}, with_grant_option: {unsafe: "true"}}}
 postgresql_grant_role: {holds: identity, privileges: {grant_role: {unsafe: ["*superuser*", "*admin*", "pg_*", postgres]}, with_admin_option: {unsafe: "true"}}}
 postgresql_function: {holds: nothing, protections: {drop_cascade: {safe: "false"}}, privileges: {security_definer: {unsafe: "true"}}, identity: [database, schema, name]}
-postgresql_subscription: {holds: actor, acts: {conninfo: {unsafe: "*"}}, identity: [database, name]}
+postgresql_subscription: {holds: actor, acts: {conninfo: {unsafe: "*"}}, effect: rows from that server are written into this database, identity: [database, name]}
 # Columns of its types go along; a subscriber without its slot must copy everything again.
 postgresql_extension: {holds: nothing, where: {drop_cascade: {"true": data}}, protects: {holds: data, by: database}, protections: {drop_cascade: {safe: "false"}}}
 postgresql_replication_slot: {holds: nothing, protects: {holds: data, by: database}}
@@ -169,7 +174,7 @@ vault_nomad_secret_backend: {holds: secrets, identity: [backend], restore: nothi
 vault_rabbitmq_secret_backend: {holds: secrets, identity: [path], restore: nothing; unmounting deletes what is in it}
 vault_terraform_cloud_secret_backend: {holds: secrets, identity: [backend], restore: nothing; unmounting deletes what is in it}
 vault_kmip_secret_backend: {holds: keys, identity: [path], restore: nothing; unmounting deletes what is in it}
-vault_kv_secret_v2: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, acts: {custom_metadata.delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, filled: [custom_metadata], overwrites: "true", identity: [mount, name], restore: "undeleting its version, unless all versions were deleted", expires: [{after: custom_metadata.delete_version_after}]}
+vault_kv_secret_v2: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, acts: {custom_metadata.delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, effect: new versions of secrets are deleted after that time, filled: [custom_metadata], overwrites: "true", identity: [mount, name], restore: "undeleting its version, unless all versions were deleted", expires: [{after: custom_metadata.delete_version_after}]}
 vault_generic_secret: {holds: secrets, protections: {delete_all_versions: {safe: "false"}}, privileges: {path: {unsafe: ["sys/*", "auth/*", "identity/*"]}}, overwrites: "true", identity: [path], restore: "its value, where somebody still has it"}
 # It writes to any path of Vault, and deletes that path when it goes.
 vault_generic_endpoint: {holds: unknown, where: {path: {"sys/mounts/*": secrets, "sys/namespaces/*": secrets, "*/data/*": secrets, "*/metadata/*": secrets, "*/keys/*": keys}}, acts: {path: {unsafe: "*"}, data_json: {unsafe: "*"}}, beyond: "true", identity: [path]}
@@ -190,7 +195,7 @@ vault_transform_transformation: {holds: keys, protections: {deletion_allowed: {s
 vault_secrets_sync_association: {holds: actor, exposures: {secret_name: {unsafe: "*"}}}
 vault_audit: {holds: nothing, protects: {holds: secrets, by: path}, exposures: {options.log_raw: {unsafe: "true"}}}
 vault_pki_secret_backend_role: {holds: identity, privileges: {allow_any_name: {unsafe: "true"}}, identity: [backend, name]}
-vault_kv_secret_backend_v2: {holds: nothing, backups: {max_versions: {safe: increasing, floor: 1}}, acts: {delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, configures: mount, expires: [{after: delete_version_after}]}
+vault_kv_secret_backend_v2: {holds: nothing, backups: {max_versions: {safe: increasing, floor: 1}}, acts: {delete_version_after: {unsafe: ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"]}}, effect: new versions of secrets are deleted after that time, configures: mount, expires: [{after: delete_version_after}]}
 vault_raft_snapshot_agent_config: {holds: nothing, protects: {holds: secrets, by: name}, backups: {retain: {safe: increasing, floor: 1}}}
 vault_kubernetes_auth_backend_role: {holds: identity, privileges: {bound_service_account_names: {unsafe: "\\*"}, bound_service_account_namespaces: {unsafe: "\\*"}, token_policies: {unsafe: ["*admin*", root]}}, identity: [backend, role_name]}
 vault_*_auth_backend_role: {holds: identity, privileges: {token_policies: {unsafe: ["*admin*", root]}}}
@@ -219,7 +224,7 @@ digitalocean_volume_snapshot: {holds: data, identity: [name], restore: "nothing;
 digitalocean_firewall: {holds: network, doors: [{in: inbound_rule, sources: source_addresses, ports: port_range, protocol: protocol}], identity: [name]}
 digitalocean_database_firewall: {holds: network, doors: [{in: rule, sources: value, when: {type: ip_addr}}]}
 digitalocean_volume: {holds: data, identity: [name], restore: "a snapshot"}
-digitalocean_spaces_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {versioning.enabled: {safe: "true"}}, exposures: {acl: {unsafe: public-read}}, acts: {lifecycle_rule.expiration.days: {unsafe: "*"}}, identity: [name], restore: "a copy of its objects elsewhere", expires: [{in: lifecycle_rule, when: {enabled: "true"}, after: [expiration.days, expiration.date], versions: noncurrent_version_expiration.days, prefix: prefix}]}
+digitalocean_spaces_bucket: {holds: data, protections: {force_destroy: {safe: "false"}}, backups: {versioning.enabled: {safe: "true"}}, exposures: {acl: {unsafe: public-read}}, acts: {lifecycle_rule.expiration.days: {unsafe: "*"}}, effect: "matching objects are deleted when they expire, including those that exist today", identity: [name], restore: "a copy of its objects elsewhere", expires: [{in: lifecycle_rule, when: {enabled: "true"}, after: [expiration.days, expiration.date], versions: noncurrent_version_expiration.days, prefix: prefix}]}
 digitalocean_domain: {holds: data, identity: [name], restore: writing its records again}
 hcloud_server: {holds: data, protections: {delete_protection: {safe: "true"}, rebuild_protection: {safe: "true"}}, backups: {backups: {safe: "true"}}, identity: [name], restore: "a snapshot; its automatic backups go with it"}
 hcloud_volume: {holds: data, protections: {delete_protection: {safe: "true"}}, identity: [name], restore: a backup that lies outside of it}
@@ -237,5 +242,5 @@ okta_app_signon_policy_rule: {holds: nothing, protections: {factor_mode: {safe: 
 
 # who is told when something breaks
 datadog_security_monitoring_rule: {holds: actor, protections: {enabled: {safe: "true"}}, identity: [name]}
-datadog_downtime_schedule: {holds: actor, acts: {scope: {unsafe: "\\*"}}}
+datadog_downtime_schedule: {holds: actor, acts: {scope: {unsafe: "\\*"}}, effect: monitors are muted for every scope during the downtime}
 datadog_logs_index: {holds: data, backups: {retention_days: {safe: increasing, floor: 1}}, identity: [name]}

@@ -512,7 +512,7 @@ aws_athena_prepared_statement: {holds: nothing}
 aws_emr_security_configuration: {holds: nothing}
 aws_glue_classifier: {holds: nothing}
 aws_glue_connection: {holds: network}
-aws_glue_crawler: {holds: actor, acts: {schema_change_policy.delete_behavior: {unsafe: DELETE_FROM_DATABASE}}}
+aws_glue_crawler: {holds: actor, acts: {schema_change_policy.delete_behavior: {unsafe: DELETE_FROM_DATABASE}}, effect: the crawler deletes tables and partitions whose files it no longer finds}
 aws_glue_data_quality_ruleset: {holds: nothing}
 aws_glue_partition_index: {holds: nothing}
 aws_glue_resource_policy: {holds: identity, policies: [policy]}

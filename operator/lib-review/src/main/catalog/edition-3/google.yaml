@@ -136,7 +136,7 @@ google_bigquery_reservation_assignment: {holds: nothing}
 google_bigquery_routine: {holds: nothing}
 google_dataform_repository: {holds: data, restore: "its Git remote, which lacks the workspaces' uncommitted files", routine: [display_name]}
 google_dataform_repository_release_config: {holds: actor}
-google_dataform_repository_workflow_config: {holds: actor, acts: {cron_schedule: {unsafe: "*"}}}
+google_dataform_repository_workflow_config: {holds: actor, acts: {cron_schedule: {unsafe: "*"}}, effect: the workflow's SQL runs on that schedule}
 google_firestore_index: {holds: nothing, restore: "building it again from the documents"}
 
 # identities

@@ -13,7 +13,7 @@ datadog_dashboard_json: {holds: nothing}
 datadog_dashboard_list: {holds: nothing}
 datadog_dashboard_v2: {holds: nothing}
 datadog_datastore: {holds: data, restore: "an export that was made before"}
-datadog_downtime: {holds: actor, acts: {scope: {unsafe: "\\*"}}}
+datadog_downtime: {holds: actor, acts: {scope: {unsafe: "\\*"}}, effect: monitors are muted for every scope during the downtime}
 datadog_incident_notification_rule: {holds: routing}
 datadog_incident_notification_template: {holds: nothing}
 datadog_integration_aws_account: {holds: actor}

@@ -49,7 +49,7 @@ github_organization_block: {holds: identity}
 github_organization_custom_role: {holds: identity}
 github_organization_repository_role: {holds: identity}
 github_organization_security_manager: {holds: identity}
-github_organization_webhook: {holds: actor, acts: {configuration.url: {unsafe: "*"}}}
+github_organization_webhook: {holds: actor, acts: {configuration.url: {unsafe: "*"}}, effect: the organization's events are sent to that URL}
 github_repository_autolink_reference: {holds: nothing}
 github_repository_custom_property: {holds: nothing}
 github_repository_dependabot_security_updates: {holds: nothing}
@@ -73,7 +73,7 @@ tfe_organization_token: {holds: secrets, credential: "true", restore: "nothing; 
 tfe_policy: {holds: nothing}
 tfe_policy_set: {holds: nothing}
 tfe_policy_set_parameter: {holds: nothing, where: {sensitive: {"true": secrets}}}
-tfe_project: {holds: actor, acts: {auto_destroy_activity_duration: {unsafe: "?*"}}}
+tfe_project: {holds: actor, acts: {auto_destroy_activity_duration: {unsafe: "?*"}}, effect: the infrastructure of the project's workspaces is destroyed after that long without activity}
 tfe_project_notification_configuration: {holds: actor}
 tfe_project_policy_set: {holds: nothing}
 tfe_project_variable_set: {holds: nothing}

@@ -166,6 +166,15 @@ class CatalogSchemaTest {
                         facts.traits().grants().stream(),
                         effects.routine().stream(),
                         effects.watched().stream(),
+                        effects.hardening().keySet().stream(),
+                        effects.stable().entrySet().stream()
+                                .flatMap(it -> Stream.concat(Stream.of(it.getKey()), it.getValue().stream())),
+                        effects.disruptions().stream()
+                                .flatMap(it -> Stream.of(
+                                                it.changes().stream(),
+                                                it.when().keySet().stream(),
+                                                it.target().stream())
+                                        .flatMap(names -> names)),
                         effects.wipes().stream()
                                 .flatMap(it -> Stream.concat(Stream.of(it.target()), it.when().keySet().stream())),
                         facts.traits().ingresses().stream()

@@ -5,6 +5,7 @@ import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
+import dev.holdpoint.review.text.EqualFindings;
 import dev.holdpoint.review.text.ReviewModel;
 import dev.holdpoint.review.text.Sentences;
 import java.util.List;
@@ -24,8 +25,11 @@ record VerdictText(boolean colour) {
         model.notes()
                 .forEach(remark ->
                         out.append("Note: ").append(Sentences.visible(remark)).append(".\n"));
-        List<Finding> findings = model.verdict().findings().stream()
-                .filter(finding -> finding.notChecked().isEmpty())
+        List<EqualFindings> findings = EqualFindings.in(model.verdict().findings().stream()
+                        .filter(finding -> finding.notChecked().isEmpty())
+                        .toList())
+                .stream()
+                .flatMap(group -> group.byRemedy().stream())
                 .toList();
         findings.stream().limit(MOST).forEach(finding -> finding(finding, out));
         int all = findings.size();
@@ -45,13 +49,17 @@ record VerdictText(boolean colour) {
         };
     }
 
-    private void finding(Finding finding, StringBuilder out) {
+    private void finding(EqualFindings group, StringBuilder out) {
+        Finding finding = group.first();
+        int resources = group.addresses().size();
         int tone = switch (finding.severity()) {
             case REFUSE -> 31;
             case ASK -> 33;
             case NOTE -> 36;
         };
-        String where = Sentences.where(finding);
+        String where = resources == 1
+                ? Sentences.where(finding)
+                : "each of " + resources + (finding.type().isEmpty() ? " places" : " resources");
         String tier = finding.severity() == Severity.NOTE
                 ? ""
                 : " [" + Sentences.word(finding.tier().name()) + "]";
@@ -60,6 +68,15 @@ record VerdictText(boolean colour) {
                 .append(tier)
                 .append(where.isEmpty() ? "" : "  " + Sentences.visible(where))
                 .append('\n');
+        if (resources > 1) {
+            group.findings().stream()
+                    .map(Sentences::where)
+                    .distinct()
+                    .limit(MOST)
+                    .forEach(it ->
+                            out.append("  - ").append(Sentences.visible(it)).append('\n'));
+            out.append(resources > MOST ? "  - and " + (resources - MOST) + " more; -o json has all\n" : "");
+        }
         wrap(Sentences.visible(finding.saw()), "  ", "  ", out);
         wrap(finding.why(), "  ", "  ", out);
         int n = 1;

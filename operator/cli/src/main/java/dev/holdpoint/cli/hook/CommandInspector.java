@@ -103,6 +103,7 @@ final class CommandInspector {
     /** A word that looks like a tool may be a folder or a container's name, so only a denied subcommand counts. */
     private Optional<HookDenial> somewhere(List<String> words, List<String> input, int depth) {
         boolean isText = false;
+        boolean afterRunner = false;
         for (int i = 0; i < Math.min(words.size(), FURTHEST); i++) {
             String word = words.get(i);
             String before = i > 0 ? words.get(i - 1) : "";
@@ -120,7 +121,10 @@ final class CommandInspector {
                         i == 0 || before.matches("--|-File") || !program.contains(".") || followsInterpreter(words, i);
                 denial = GuardedTools.check(
                                 program,
-                                TextArguments.withoutTestSelectors(program, ProgramArguments.startingAt(rest, 1)),
+                                TextArguments.withoutTestSelectors(
+                                        program,
+                                        afterRunner && TextArguments.isFolder(word),
+                                        ProgramArguments.startingAt(rest, 1)),
                                 input)
                         .filter(found ->
                                 found.kind() != Kind.UNKNOWN_SUBCOMMAND && (byName || found.kind() != Kind.TASK));
@@ -131,6 +135,7 @@ final class CommandInspector {
             if (denial.isPresent()) {
                 return denial;
             }
+            afterRunner |= TextArguments.runsTests(program) && !TextArguments.follow(before);
             // In `tmux new -s test`, the word is a name.
             isText = !word.equals("--")
                     && (isText || (TextArguments.areQuotedText(program) && !TextArguments.follow(before)));

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.hook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Tells text from commands in the arguments of a program. A program that is not listed here may start any of its arguments. */
 final class TextArguments {
@@ -13,23 +14,41 @@ final class TextArguments {
                             + " pgrep pkill zgrep ggrep gsed gawk tldr"
                             + " pip pip3 pytest curl wget logger gh glab tea terraform tofu opentofu kubectl-holdpoint"
                             + " aws az gsutil bq helm pulumi cdk write-host write-output select-string sls findstr"
+                            // Test runners, linters and formatters take folders, which are often named after a tool.
+                            + " jest vitest mocha ava rspec eslint prettier tsc ruff mypy flake8 pylint"
                             // LocalStack's wrappers reach no cloud.
                             + " tflocal awslocal cdklocal pulumilocal holdpoint")
                     .split(" "));
 
-    private static final Set<String> TAKE_CODE = Set.of(
-            "python python3 node ruby perl php go jest vitest psql mysql sqlite3 claude codex gemini git".split(" "));
+    private static final Set<String> TAKE_CODE =
+            Set.of("python python3 node ruby perl php go psql mysql sqlite3 claude codex gemini git".split(" "));
 
     private static final Set<String> TEXT_OPTIONS =
             Set.of(("-m -t -s -b -p -k -q --message --title --body --reason --description"
                             + " --text --summary --subject --prompt --query --grep --filter --search --name")
                     .split(" "));
 
-    /** Tools after which folders are named, and which have no {@code -k} or {@code -m} without a value. */
+    /** Tools after which folders are named, and which have no flag without a value that looks like a test selector. */
     private static final Set<String> NAME_FOLDERS =
             Set.of("cdk", "aws-cdk", "cdktf", "pulumi", "terragrunt", "sam", "serverless");
 
+    /** The word {@code test} is that of {@code yarn test} and {@code go test}. */
+    private static final Set<String> RUN_TESTS = Set.of("jest", "vitest", "mocha", "ava", "rspec", "pytest", "test");
+
+    /** Options with which test runners select tests by name. */
+    private static final Pattern TEST_SELECTOR =
+            Pattern.compile("-[qvx]*[km]|-t|-g|-run|--(grep|testNamePattern|test-name-pattern)");
+
     private TextArguments() {}
+
+    static boolean runsTests(String program) {
+        return RUN_TESTS.contains(program);
+    }
+
+    /** Whether a word is a relative path outside a folder of programs. */
+    static boolean isFolder(String word) {
+        return word.indexOf('/') > 0 && !word.contains("bin/");
+    }
 
     static boolean startNothing(String program) {
         return START_NOTHING.contains(program);
@@ -62,16 +81,20 @@ final class TextArguments {
                 || firstArgument.startsWith("-chdir");
     }
 
-    /** In {@code pytest infra/cdk -k deploy}, the last word selects tests and is no subcommand. */
-    static List<String> withoutTestSelectors(String program, List<String> arguments) {
-        if (!NAME_FOLDERS.contains(program)) {
+    /**
+     * In {@code pytest infra/cdk -k deploy}, the last word selects tests and is no subcommand.
+     *
+     * @param testPath whether the program's word is a path that follows a test runner
+     */
+    static List<String> withoutTestSelectors(String program, boolean testPath, List<String> arguments) {
+        if (!testPath && !NAME_FOLDERS.contains(program)) {
             return arguments;
         }
         List<String> kept = new ArrayList<>();
         int next = 0;
         while (ProgramArguments.at(arguments, next).startsWith("-")) {
             String option = arguments.get(next++);
-            if (option.matches("-[qvx]*[km]")) {
+            if (TEST_SELECTOR.matcher(option).matches()) {
                 next++;
             } else {
                 kept.add(option);

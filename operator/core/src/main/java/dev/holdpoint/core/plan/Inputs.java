@@ -36,7 +36,7 @@ public record Inputs(
      * Raised whenever the same plan gives other bytes of a preview than before. Rounds that an older version opened then end
      * by themselves at the upgrade, and a new one opens; else the attestor would find other bytes and raise an alarm.
      */
-    public static final int PREVIEW_FORMAT = 17;
+    public static final int PREVIEW_FORMAT = 18;
 
     /** The digest over one line per field, in a fixed order. */
     public Sha256 digest() {

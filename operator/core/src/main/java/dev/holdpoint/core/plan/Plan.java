@@ -82,7 +82,7 @@ public record Plan(
                 configured,
                 variables,
                 words,
-                new Surroundings(Map.of(), Map.of()));
+                new Surroundings(Map.of(), Map.of(), Map.of()));
     }
 
     /**
@@ -90,8 +90,10 @@ public record Plan(
      *
      * @param priorValues of resources and data sources, by their address after moves. Each access parses a value again
      * @param providers the expressions of each provider configuration, by its key
+     * @param expressions those of each resource, by its address in the configuration, without the arguments that refer only to null variables
      */
-    public record Surroundings(Map<String, Value> priorValues, Map<String, Value> providers) {}
+    public record Surroundings(
+            Map<String, Value> priorValues, Map<String, Value> providers, Map<String, Value> expressions) {}
 
     /** The same plan with other changes. */
     public Plan with(List<PlannedAction> planned, List<PlannedAction> drifted, List<OutputChange> changed) {

@@ -34,12 +34,17 @@ final class BareNames {
 
     private final LoadedTree tree;
     private final Constants constants;
+
+    /** Has a budget of its own, so that many nested blocks cannot use up that of the top-level arguments. */
+    private final Constants deeper;
+
     private final Repetitions repetitions = new Repetitions();
     private int steps;
 
     private BareNames(LoadedTree tree) {
         this.tree = tree;
         this.constants = new Constants(tree);
+        this.deeper = new Constants(tree);
     }
 
     /** Address in the configuration → what is written there. */
@@ -73,7 +78,8 @@ final class BareNames {
                 set,
                 names,
                 UnsetArguments.of(resource, constants.in(in)),
-                PolicySources.of(resource, in, tree.definitions(), constants));
+                NestedArguments.of(resource, deeper.in(in)),
+                ValueOutlines.ofPolicies(resource, in, tree, constants));
     }
 
     /** {@code each.value.id}, where the block is repeated for the instances of another resource or module. */

@@ -62,6 +62,13 @@ public final class Constants {
             return block.body().attribute(name).map(it -> of(it.value())).orElse(NULL);
         }
 
+        /** The same scope with one more iterator. */
+        Scope with(String iterator, UnitValue value) {
+            Map<String, UnitValue> more = new HashMap<>(bound);
+            more.put(iterator, ConstantExpressions.REWRITTEN.contains(iterator) ? UNKNOWN : value);
+            return new Scope(module, more);
+        }
+
         /** A scope for each element of a block's {@code for_each}; only this one if it has none or they are unknown. */
         public List<Scope> instances(Block block) {
             return argument(block, "for_each")

@@ -1,9 +1,7 @@
 package dev.holdpoint.core.scan;
 
 import dev.holdpoint.core.text.Frozen;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -14,17 +12,32 @@ import java.util.Set;
  * @param names attribute → the references that its value can be; an attribute whose value may be anything else is
  *     omitted
  * @param unset those of {@code set} that are proved to have no value, so that the provider chooses one
- * @param policy empty unless its {@code policy} is proved to consist of policy documents alone
+ * @param nested path of a nested block → the arguments and blocks that any such block may set; a path that cannot be followed is omitted
+ * @param policies attribute → how its policy is put together
  */
 public record DeclaredResource(
-        Set<String> set, Map<String, Set<Named>> names, Set<String> unset, Optional<Documents> policy) {
+        Set<String> set,
+        Map<String, Set<Named>> names,
+        Set<String> unset,
+        Map<String, Set<String>> nested,
+        Map<String, ValueOutline> policies) {
     /** For a resource that the configuration does not declare. */
-    public static final DeclaredResource NOWHERE = new DeclaredResource(Set.of(), Map.of(), Set.of(), Optional.empty());
+    public static final DeclaredResource NOWHERE =
+            new DeclaredResource(Set.of(), Map.of(), Set.of(), Map.of(), Map.of());
 
     public DeclaredResource {
         set = Frozen.set(set);
         names = Frozen.map(names);
         unset = Frozen.set(unset);
+        nested = Frozen.map(nested);
+        policies = Frozen.map(policies);
+    }
+
+    /** Whether it is proved that no nested block sets the attribute at this dotted path. */
+    public boolean omits(String path) {
+        int dot = path.lastIndexOf('.');
+        Set<String> written = dot < 0 ? null : nested.get(path.substring(0, dot));
+        return written != null && !written.contains(path.substring(dot + 1));
     }
 
     /**
@@ -40,19 +53,6 @@ public record DeclaredResource(
         /** As one of several that a value may be. */
         Named amongOthers() {
             return new Named(resource, attribute, false);
-        }
-    }
-
-    /**
-     * A policy that has the statements of {@code aws_iam_policy_document} data sources.
-     *
-     * @param addresses of their instances, from the resource's module
-     * @param placeholders words that the configuration replaces in the policy
-     */
-    public record Documents(List<String> addresses, List<String> placeholders) {
-        public Documents {
-            addresses = List.copyOf(addresses);
-            placeholders = List.copyOf(placeholders);
         }
     }
 }

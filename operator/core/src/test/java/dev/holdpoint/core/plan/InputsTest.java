@@ -36,4 +36,13 @@ class InputsTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("path");
     }
+
+    /** The digest is that of release 0.6.0. A round with another digest of its inputs ends without an alarm. */
+    @Test
+    void the_inputs_of_a_round_that_the_last_release_opened_are_outdated() {
+        Sha256 released = Sha256.parse("185851541f50ece18a9b9d1f6119d4a12865bf6e8908d9d9dd82e8c18a97f6f1");
+
+        assertThat(new Inputs(A, "s", "c", "p", "OpenTofu 1.11.14", A, A).digest())
+                .isNotEqualTo(released);
+    }
 }

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +36,9 @@ final class CatalogEntry {
     private final Map<String, Set<String>> exposures = new LinkedHashMap<>();
     private final Map<String, Set<String>> privileges = new LinkedHashMap<>();
     private final Map<String, Set<String>> acts = new LinkedHashMap<>();
+    private final Map<String, String> later = new LinkedHashMap<>();
+    private final Map<String, SafeSide> hardening = new LinkedHashMap<>();
+    private final Map<String, List<String>> stable = new LinkedHashMap<>();
     private final List<Traits.Ingress> ingresses = new ArrayList<>();
     private final List<ExpiryRule> expires = new ArrayList<>();
     private final List<String> policies = new ArrayList<>();
@@ -57,7 +61,7 @@ final class CatalogEntry {
     /** One field, at whose value the parser stands. */
     void read(String name) throws IOException {
         switch (name) {
-            case "holds", "replace", "restore", "credential", "beyond", "overwrites", "configures" ->
+            case "holds", "replace", "restore", "credential", "beyond", "overwrites", "configures", "effect" ->
                 words.put(name, CatalogFiles.word(parser, place));
             case "protections" -> sides(path -> {});
             case "backups" -> sides(backups::add);
@@ -66,10 +70,14 @@ final class CatalogEntry {
             case "settings" -> settings.addAll(CatalogFiles.words(parser, place));
             case "exposures" -> warned(exposures);
             case "privileges" -> warned(privileges);
-            case "acts" -> warned(acts);
+            case "acts" -> acts();
+            case "hardening" ->
+                CatalogFiles.each(parser, place, path -> hardening.put(path, CatalogFiles.side(parser, place)));
+            case "stable" ->
+                CatalogFiles.each(parser, place, path -> stable.put(path, CatalogFiles.words(parser, place)));
             case "doors" -> list(name, any -> ingresses.add(CatalogFiles.ingress(parser, place)));
             case "expires" -> list(name, any -> expires.add(expiry()));
-            case "disrupts" -> list(name, any -> disruptions.add(disruption()));
+            case "disrupts", "locks", "notes" -> list(name, any -> disruptions.add(disruption(name)));
             case "wipes" -> list(name, any -> wipes.add(wipe()));
             case "routine" -> routine.addAll(CatalogFiles.words(parser, place));
             case "grants" -> grants.addAll(CatalogFiles.words(parser, place));
@@ -91,20 +99,29 @@ final class CatalogEntry {
         }
     }
 
-    private UpdateEffects.Disruption disruption() throws IOException {
-        Map<String, List<String>> fields = new HashMap<>();
+    private UpdateEffects.Disruption disruption(String kind) throws IOException {
+        Map<String, List<String>> lists = new HashMap<>();
+        Map<String, String> fields = new HashMap<>();
+        Map<String, Set<String>> when = new TreeMap<>();
         CatalogFiles.each(parser, place, name -> {
             switch (name) {
-                case "changes", "from" -> fields.put(name, CatalogFiles.words(parser, place));
-                case "effect" -> fields.put(name, List.of(CatalogFiles.word(parser, place)));
-                default -> throw new IllegalArgumentException(place + ": disrupts has no field " + name);
+                case "changes", "from", "to" -> lists.put(name, CatalogFiles.words(parser, place));
+                case "effect", "target" -> fields.put(name, CatalogFiles.word(parser, place));
+                case "when" ->
+                    CatalogFiles.each(
+                            parser, place, path -> when.put(path, Set.copyOf(CatalogFiles.words(parser, place))));
+                default -> throw new IllegalArgumentException(place + ": " + kind + " has no field " + name);
             }
         });
-        demand(fields.containsKey("changes") && fields.containsKey("effect"), "disrupts needs changes and effect");
+        demand(lists.containsKey("changes") && fields.containsKey("effect"), kind + " needs changes and effect");
         return new UpdateEffects.Disruption(
-                fields.get("changes"),
-                Set.copyOf(fields.getOrDefault("from", List.of())),
-                fields.get("effect").getFirst());
+                UpdateEffects.Disruption.Kind.valueOf(kind.toUpperCase(Locale.ROOT)),
+                lists.get("changes"),
+                Set.copyOf(lists.getOrDefault("from", List.of())),
+                Set.copyOf(lists.getOrDefault("to", List.of())),
+                when,
+                Optional.ofNullable(fields.get("target")),
+                fields.get("effect"));
     }
 
     private UpdateEffects.Wipe wipe() throws IOException {
@@ -162,7 +179,36 @@ final class CatalogEntry {
     }
 
     private void warned(Map<String, Set<String>> into) throws IOException {
-        CatalogFiles.each(parser, place, path -> into.put(path, CatalogFiles.warned(parser, place)));
+        CatalogFiles.each(
+                parser,
+                place,
+                path -> into.put(
+                        path,
+                        CatalogFiles.warned(
+                                parser, place, name -> demand(false, "there is no field " + name + " beside unsafe"))));
+    }
+
+    private void acts() throws IOException {
+        words.put("acts", "");
+        CatalogFiles.each(
+                parser,
+                place,
+                path -> acts.put(path, CatalogFiles.warned(parser, place, name -> {
+                    demand(name.equals("effect"), "there is no field " + name + " beside unsafe and effect");
+                    later.put(path, CatalogFiles.word(parser, place));
+                })));
+    }
+
+    /** An attribute of {@code acts} has its own effect, or that of its type. */
+    private Map<String, String> later() {
+        demand(
+                !words.containsKey("acts") || words.containsKey("effect") || words.containsKey("beyond"),
+                "acts needs the field effect beside it, which says what happens, such as `effect: older logs are deleted`");
+        Map<String, String> all = new HashMap<>(later);
+        if (words.containsKey("effect")) {
+            acts.keySet().forEach(path -> all.putIfAbsent(path, words.get("effect")));
+        }
+        return all;
     }
 
     private Map<String, Holds> told() throws IOException {
@@ -217,7 +263,7 @@ final class CatalogEntry {
                 List.copyOf(expires),
                 Optional.ofNullable(words.get("configures")),
                 grants,
-                new UpdateEffects(routine, watched(), disruptions, wipes));
+                new UpdateEffects(routine, watched(), hardening, disruptions, wipes, later(), stable));
     }
 
     /** A protection that only has to be present says nothing about its values, and {@code settings} are judged by name alone. */
@@ -231,7 +277,9 @@ final class CatalogEntry {
                         policies.stream(),
                         ingresses.stream().flatMap(Traits.Ingress::paths),
                         expires.stream().filter(rule -> !rule.isForTemplates()).flatMap(ExpiryRule::paths),
-                        disruptions.stream().flatMap(it -> it.changes().stream()))
+                        disruptions.stream()
+                                .filter(UpdateEffects.Disruption::coversAllValues)
+                                .flatMap(it -> it.changes().stream()))
                 .flatMap(paths -> paths)
                 .collect(Collectors.toSet());
     }

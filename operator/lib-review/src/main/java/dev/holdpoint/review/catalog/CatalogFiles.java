@@ -112,12 +112,19 @@ public final class CatalogFiles {
         return entry.facts(type);
     }
 
-    /** {@code {unsafe: WORD}} or {@code {unsafe: [WORD, …]}}. */
-    static Set<String> warned(JsonParser parser, String place) throws IOException {
+    /**
+     * {@code {unsafe: WORD}} or {@code {unsafe: [WORD, …]}}.
+     *
+     * @param other reads any other field
+     */
+    static Set<String> warned(JsonParser parser, String place, Field other) throws IOException {
         Set<String> all = new LinkedHashSet<>();
         each(parser, place, name -> {
-            demand(name.equals("unsafe"), place, "there is no field " + name + " beside unsafe");
-            all.addAll(words(parser, place));
+            if (name.equals("unsafe")) {
+                all.addAll(words(parser, place));
+            } else {
+                other.read(name);
+            }
         });
         demand(!all.isEmpty(), place, "unsafe is missing");
         return all;
@@ -199,6 +206,7 @@ public final class CatalogFiles {
             case "increasing" -> new SafeSide.Rising(Long.parseLong(words.get("floor")), absent.equals("forever"));
             case "decreasing" -> new SafeSide.Falling();
             case "exact" -> new SafeSide.Exact();
+            case "nothing new" -> new SafeSide.NothingNew();
             case "present" -> new SafeSide.Present();
             case "unchanged" -> new SafeSide.Same();
             case "unchanged or renamed" -> new SafeSide.Same(true);

@@ -64,6 +64,7 @@ public final class EffectivePolicies {
                 .withMaintenance(allowMaintenance(policies))
                 .withEdition(edition(policies))
                 .living(stack.map(spec -> orEmpty(spec.gate)).orElse(List.of()))
+                .readBy(stack.map(spec -> orEmpty(spec.outputConsumers)).orElse(List.of()))
                 .plannedAs(stack.map(spec -> spec.cloud)
                         .map(EffectivePolicies::planIdentity)
                         .orElse(PlanIdentity.UNKNOWN))

@@ -35,6 +35,7 @@ final class ConfigurationJson {
     private final List<Program> programs = new ArrayList<>();
     private final Map<String, Map<String, Set<String>>> configured = new HashMap<>();
     private final Map<String, Value> providers = new HashMap<>();
+    private final NullVariables nulls = new NullVariables();
 
     /** @param secrets where sensitive strings are noted */
     ConfigurationJson(Set<String> secrets) {
@@ -57,6 +58,11 @@ final class ConfigurationJson {
 
     Map<String, Value> providers() {
         return providers;
+    }
+
+    /** See {@link NullVariables#expressions}. */
+    Map<String, Value> expressions(Map<String, Value> given) {
+        return nulls.expressions(given);
     }
 
     List<Program> programs() {
@@ -113,18 +119,22 @@ final class ConfigurationJson {
                             sensitiveOutputs.add(output);
                         }
                     });
-                case "module_calls" -> JsonSource.fields(json, call -> call(json, path + "module." + call + "."));
+                case "module_calls" -> JsonSource.fields(json, call -> call(json, path, path + "module." + call + "."));
                 default -> json.skipChildren();
             }
         });
     }
 
-    private void call(JsonParser json, String path) throws IOException {
+    private void call(JsonParser json, String caller, String path) throws IOException {
         JsonSource.fields(json, name -> {
             if (name.equals("module")) {
                 module(json, path);
             } else {
-                words(JsonSource.value(json));
+                Value value = JsonSource.value(json);
+                words(value);
+                if (name.equals("expressions")) {
+                    nulls.call(caller, path, value);
+                }
             }
         });
     }
@@ -134,6 +144,7 @@ final class ConfigurationJson {
             return;
         }
         Value fallback = fields.getOrDefault("default", Value.nothing());
+        nulls.variable(path, name, fallback);
         if (new Value.Flag(true).equals(fields.get("sensitive"))) {
             secrets.addAll(Marks.secrets(new Value.Secret(fallback)));
             if (path.isEmpty()) {
@@ -157,6 +168,7 @@ final class ConfigurationJson {
                 attributes.put(Plan.PROVIDER, Set.of(provider));
             }
             configured.put(address, attributes);
+            nulls.resource(path, address, fields.get("expressions"));
         }
         if (text(fields, "mode").equals("data") && ExternalPrograms.TYPES.contains(text(fields, "type"))) {
             programs.add(new Program(address, Program.Kind.EXTERNAL, text(fields, "type")));

@@ -87,7 +87,8 @@ public final class PlanJson {
                 configuration.configured(),
                 variables.values(),
                 new Plan.Words(secrets, configuration.literals()),
-                new Plan.Surroundings(prior.priorValues(), configuration.providers()));
+                new Plan.Surroundings(
+                        prior.priorValues(), configuration.providers(), configuration.expressions(variables.values())));
     }
 
     private void document(JsonParser json) throws IOException {

@@ -7,8 +7,26 @@ import java.util.stream.Stream;
 
 /** Decides which unmarked members of an object are masked because their name says that they are credentials. */
 public final class NamedSecrets {
-    /** Values of switches such as {@code http_tokens}. */
-    private static final Pattern MODE = Pattern.compile("(?i)optional|required|enabled|disabled|true|false");
+    /** Values of switches such as {@code http_tokens}, and units of time. */
+    private static final Pattern MODE =
+            Pattern.compile("(?i)optional|required|enabled|disabled|true|false|seconds|minutes|hours|days");
+
+    /** The last word of these names says that the value is a period, as in {@code secret_rotation_interval}. */
+    private static final Pattern OF_PERIOD =
+            Pattern.compile("(?i)(?:^|_)(?:interval|period|duration|lifetime|timeout|expiry|expiration|time)$");
+
+    private static final Pattern PERIOD =
+            Pattern.compile("\\d{1,9}|(?:\\d{1,9}[smhd]){1,3}|PT?(?:\\d{1,9}[YMWDHS]T?){1,6}");
+
+    /** The last word of these names says that the value is one of a few choices, as in {@code secret_permissions}. */
+    private static final Pattern OF_CHOICE =
+            Pattern.compile("(?i)(?:^|_)(?:permissions|strategy|mode|method|complexity)$");
+
+    private static final Pattern CHOICE = Pattern.compile("[A-Za-z][a-z]{1,11}|[A-Z]{2,12}(?:_[A-Z]{2,12}){0,3}");
+
+    /** Blocks of settings, such as {@code password_policy}. */
+    private static final Pattern OF_SETTINGS =
+            Pattern.compile("_(?:policy|units|rotation|config|configuration|settings|options)$");
 
     private static final Pattern QUANTITY = Pattern.compile(
             "(?i)(?:^|_)(?:min|max|minimum|maximum|length|age|count|size|days|hours|minutes|seconds|lifetime|prevention)(?:_|$)");
@@ -34,10 +52,12 @@ public final class NamedSecrets {
     private static boolean isSetting(String name, Value value) {
         return value.isEmpty()
                 || switch (value) {
-                    case Value.Text(var text) -> MODE.matcher(text).matches();
-                    case Value.Digits d -> QUANTITY.matcher(name).find();
+                    case Value.Text(var text) ->
+                        MODE.matcher(text).matches() || isPeriod(name, text) || isChoice(name, value);
+                    case Value.Digits(var digits) -> QUANTITY.matcher(name).find() || isPeriod(name, digits);
+                    case Value.Many(var items) when items.stream().allMatch(it -> isChoice(name, it)) -> true;
                     case Value.Many(var blocks) ->
-                        name.endsWith("_policy")
+                        OF_SETTINGS.matcher(name).find()
                                 && blocks.stream()
                                         .allMatch(block -> block instanceof Value.Fields(var fields)
                                                 && fields.entrySet().stream()
@@ -48,5 +68,15 @@ public final class NamedSecrets {
                     case Value.Fields f -> false;
                     case Value.Secret s -> false;
                 };
+    }
+
+    private static boolean isPeriod(String name, String text) {
+        return OF_PERIOD.matcher(name).find() && PERIOD.matcher(text).matches();
+    }
+
+    private static boolean isChoice(String name, Value value) {
+        return OF_CHOICE.matcher(name).find()
+                && value instanceof Value.Text(var text)
+                && CHOICE.matcher(text).matches();
     }
 }

@@ -86,6 +86,10 @@ public final class Patterns {
             "(?:acl|ami|eipalloc|eni|i|igw|lt|nat|rtb|sg|snap|subnet|tgw|vol|vpc|vpce)" + "-[0-9a-f]{8,17}"
                     + "|(?:targetgroup|(?:loadbalancer|listener|listener-rule)/(?:app|net|gwy))/[A-Za-z0-9-]{1,32}(?:/[0-9a-f]{16}){1,3}");
 
+    /** The end of a name that a provider generates from a prefix: a time to a tenth of a millisecond, and a counter. */
+    private static final Pattern GENERATED_SUFFIX = Pattern.compile(
+            "20\\d\\d(?:0[1-9]|1[0-2])[0-3]\\d[0-2]\\d[0-5]\\d[0-5]\\d{5}0000[0-9a-f]{4}(?![A-Za-z0-9])");
+
     /** An image that is tagged with a Git commit. */
     private static final Pattern IMAGE_OF_COMMIT =
             Pattern.compile("[a-z0-9.-]++(?::\\d++)?/[a-z0-9._/-]++:(?:[a-z0-9.]{1,15}+-)?[0-9a-f]{40}");
@@ -188,16 +192,21 @@ public final class Patterns {
     }
 
     /** Letters and digits mixed, and hardly any character more frequent than another. */
-    static boolean random(String word) {
+    static boolean random(String whole) {
+        String word = GENERATED_SUFFIX.matcher(whole).replaceAll("");
         boolean digits = word.chars().anyMatch(c -> c >= '0' && c <= '9');
         boolean letters = word.toLowerCase(Locale.ROOT).chars().anyMatch(c -> c >= 'a' && c <= 'z');
-        boolean hex = word.length() >= 32 && word.chars().allMatch(HexFormat::isHexDigit);
-        return hex
+        return isHex(word)
                 || (!CLOUD_ID.matcher(word).matches()
                         && digits
                         && letters
                         && longestRun(word) >= 16
                         && entropy(word) > RANDOM);
+    }
+
+    /** Whether a word has the shape of a key in hexadecimal. */
+    static boolean isHex(String word) {
+        return word.length() >= 32 && word.chars().allMatch(HexFormat::isHexDigit);
     }
 
     /** The longest piece between the joints that names have. */

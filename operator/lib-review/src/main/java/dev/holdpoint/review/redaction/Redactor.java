@@ -141,10 +141,10 @@ public final class Redactor {
             changed.add(action.address());
             action.previousAddress().ifPresent(changed::add);
             redactor.noteShort(action);
-            redactor.ids.add(action);
+            redactor.ids.add(action, documents);
         }
         plan.drift().forEach(redactor::noteShort);
-        plan.drift().forEach(redactor.ids::add);
+        plan.drift().forEach(action -> redactor.ids.add(action, documents));
         plan.actions().forEach(redactor::noteShownKeys);
         changed.addAll(plan.prior());
         changed.addAll(inTemplates);

@@ -2,11 +2,13 @@ package dev.holdpoint.review.text;
 
 import dev.holdpoint.core.digest.Sha256;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * The review's {@code diff} block, and the collapsed attributes below it.
+ * The review's {@code diff} block, and the collapsed attributes below it. Resources with the same diff share one.
  *
  * @param complete the {@link CompleteDiff}, if the section links to it
  */
@@ -57,22 +59,34 @@ record ChangesSection(String markdown, Optional<byte[]> complete) {
         List<String> outputs = fitting(allOutputs, room / 10);
         int left = room - FRAME - String.join("", outputs).length();
         boolean cut = false;
-        List<String> shown = new ArrayList<>();
+        List<StringBuilder> blocks = new ArrayList<>();
+        Map<List<Object>, StringBuilder> byLikeness = new HashMap<>();
         List<String> collapsed = new ArrayList<>();
-        while (shown.size() < entries.resourceCount()) {
-            ResourceDiff diff = entries.resource(shown.size(), detail);
-            if (diff.shown().length() >= left) {
+        int resources = 0;
+        while (resources < entries.resourceCount()) {
+            ResourceDiff diff = entries.resource(resources, detail);
+            Optional<StringBuilder> same = diff.likeness().map(it -> byLikeness.get(it.key()));
+            String text = same.isPresent() ? diff.likeness().orElseThrow().line() : diff.shown();
+            if (text.length() >= left) {
                 break;
             }
-            left -= diff.shown().length() + 1;
+            left -= text.length() + 1;
             cut |= diff.cut();
-            shown.add(diff.shown());
+            resources++;
+            if (same.isPresent()) {
+                same.get().append(text);
+                continue;
+            }
+            blocks.add(new StringBuilder(text));
+            diff.likeness().ifPresent(it -> byLikeness.put(it.key(), blocks.getLast()));
             if (!diff.collapsed().isEmpty()) {
                 collapsed.add(diff.collapsed());
             }
         }
-        String more =
-                shownOf(shown, entries.resourceCount(), "resources") + shownOf(outputs, allOutputs.size(), "outputs");
+        List<String> shown =
+                new ArrayList<>(blocks.stream().map(StringBuilder::toString).toList());
+        String more = shownOf(resources, entries.resourceCount(), "resources")
+                + shownOf(outputs.size(), allOutputs.size(), "outputs");
         if (!outputs.isEmpty()) {
             shown.add(DiffEntries.OUTPUTS + String.join("", outputs));
         }
@@ -80,7 +94,7 @@ record ChangesSection(String markdown, Optional<byte[]> complete) {
         String details = collapsed.isEmpty()
                 ? ""
                 : LimitedPage.details(
-                        "Other attributes", fence(others) + shownOf(others, collapsed.size(), "resources"));
+                        "Other attributes", fence(others) + shownOf(others.size(), collapsed.size(), "resources"));
         return new Draft(shown, more + details, cut || !more.isEmpty() || others.size() < collapsed.size());
     }
 
@@ -93,8 +107,8 @@ record ChangesSection(String markdown, Optional<byte[]> complete) {
         return parts.subList(0, count);
     }
 
-    private static String shownOf(List<String> shown, int all, String what) {
-        return shown.size() < all ? "\n**" + shown.size() + " of " + all + " " + what + " shown**.\n" : "";
+    private static String shownOf(int shown, int all, String what) {
+        return shown < all ? "\n**" + shown + " of " + all + " " + what + " shown**.\n" : "";
     }
 
     /** Whether the section of a review omits anything. */

@@ -31,8 +31,10 @@ public record DiffBlocks(List<String> blocks) {
     /** The blocks of a resource, of its instances, or of a module's resources. */
     public DiffBlocks at(String address) {
         Pattern header = Pattern.compile(" {2}# (.* has moved to )?" + Pattern.quote(address) + "[ .\\[\\n]");
+        Pattern folded = Pattern.compile("(?md)^" + Pattern.quote(ResourceDiff.SAME + address) + "[,.\\[)]");
         return new DiffBlocks(blocks.stream()
-                .filter(block -> header.matcher(block).lookingAt())
+                .filter(block -> header.matcher(block).lookingAt()
+                        || folded.matcher(block).find())
                 .toList());
     }
 

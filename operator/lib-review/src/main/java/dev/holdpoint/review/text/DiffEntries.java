@@ -3,13 +3,15 @@ package dev.holdpoint.review.text;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.plan.PlannedAction;
 import dev.holdpoint.core.text.Excerpt;
-import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.Severity;
+import dev.holdpoint.core.verdict.iam.DeferredPolicies;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.kubernetes.Manifests;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The entries of a plan's diff: resources in falling order of risk, then outputs. A refresh-only plan shows its drift. */
@@ -17,12 +19,17 @@ final class DiffEntries {
     static final String OUTPUTS = "  # Changes to outputs (values are never shown)\n";
 
     private final ReviewModel model;
-    private final Set<String> flagged;
+    private final DeferredPolicies policies;
+
+    /** By address, the worst severity of its findings. */
+    private final Map<String, Severity> flagged = new HashMap<>();
+
     private final List<ClassifiedChange> resources;
 
     DiffEntries(ReviewModel model) {
         this.model = model;
-        flagged = model.verdict().findings().stream().map(Finding::address).collect(Collectors.toSet());
+        policies = new DeferredPolicies(model.seen());
+        model.verdict().findings().forEach(it -> flagged.putIfAbsent(it.address(), it.severity()));
         // The verdict has no use for these, but the engine shows them.
         Stream<ClassifiedChange> idle = model.plan().actions().stream()
                 .filter(action -> action.effect() == Effect.READ
@@ -37,7 +44,9 @@ final class DiffEntries {
                                 action, model.seen().terms().catalog().facts(action, action.address())))
                 : model.seen().classified().stream();
         resources = Stream.concat(changes, idle)
-                .sorted(Comparator.comparing((ClassifiedChange one) -> !isFlagged(one))
+                .sorted(Comparator.comparingInt((ClassifiedChange one) -> severity(one)
+                                .map(it -> it == Severity.NOTE ? 1 : 0)
+                                .orElse(2))
                         .thenComparingInt(DiffEntries::rank)
                         .thenComparing(one -> one.facts().holds())
                         .thenComparing(one -> one.action().address()))
@@ -50,8 +59,9 @@ final class DiffEntries {
                 : 2 + List.of(Effect.READ, Effect.CREATE, Effect.NOOP).indexOf(one.judgedAs());
     }
 
-    private boolean isFlagged(ClassifiedChange one) {
-        return flagged.contains(model.redactor().address(one.action().address()));
+    private Optional<Severity> severity(ClassifiedChange one) {
+        return Optional.ofNullable(
+                flagged.get(model.redactor().address(one.action().address())));
     }
 
     int resourceCount() {
@@ -60,7 +70,12 @@ final class DiffEntries {
 
     ResourceDiff resource(int index, DiffDetail detail) {
         ClassifiedChange one = resources.get(index);
-        return ResourceDiff.of(one, isFlagged(one), model, detail);
+        return ResourceDiff.of(
+                one,
+                ResourceHeader.of(one, policies.staying(one), model),
+                severity(one).isPresent(),
+                model,
+                detail);
     }
 
     /** One line for each output. */

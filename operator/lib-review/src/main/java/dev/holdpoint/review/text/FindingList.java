@@ -8,21 +8,49 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Findings as Markdown: one line each, and the advice once for all findings that share it. */
+/** Findings as Markdown: one item for all equal ones, and the advice once for all findings that share it. */
 final class FindingList {
     private static final int LONGEST_SAW = 700;
     private static final int LONGEST_STEP = 500;
 
+    /** Characters after which one finding names no further address. */
+    private static final int LONGEST_ADDRESSES = 4_000;
+
     private FindingList() {}
 
-    static List<String> lines(List<Finding> findings) {
-        return new LazyLines<>(findings, finding -> "- " + line(finding) + "\n");
+    static List<String> lines(List<EqualFindings> groups) {
+        return new LazyLines<>(
+                groups,
+                group -> group.addresses().size() == 1
+                        ? "- " + line(group.first()) + "\n"
+                        : several(
+                                group.first().type().isEmpty() ? "places" : "resources",
+                                sentence(group.first(), false),
+                                codes(group)));
     }
 
     /** The address, what was found, and the rule. */
     static String line(Finding finding) {
         return (finding.address().isEmpty() ? "" : "**" + MarkdownText.code(finding.address()) + "**: ")
                 + sentence(finding, false);
+    }
+
+    /** A list item with one sentence about several resources, and their labels below it. */
+    static String several(String noun, String sentence, List<String> labels) {
+        return "- **Each of " + labels.size() + " " + noun + "**: " + sentence + "\n  - " + joined(labels) + "\n";
+    }
+
+    private static List<String> codes(EqualFindings group) {
+        return new LazyLines<>(group.addresses(), MarkdownText::code);
+    }
+
+    static String joined(List<String> labels) {
+        StringBuilder text = new StringBuilder(labels.getFirst());
+        int named = 1;
+        while (named < labels.size() && text.length() < LONGEST_ADDRESSES) {
+            text.append(", ").append(labels.get(named++));
+        }
+        return text + (named < labels.size() ? " and " + (labels.size() - named) + " more" : "");
     }
 
     /** @param refusing whether to say that the rule refuses the plan, where no heading does */
@@ -32,10 +60,10 @@ final class FindingList {
     }
 
     /** Short lines for the findings that have no room for their text. */
-    static List<String> names(List<Finding> findings) {
-        return findings.stream()
-                .map(finding -> "- " + (finding.address().isEmpty() ? "" : MarkdownText.code(finding.address()) + " ")
-                        + "(" + MarkdownText.code(finding.rule()) + ")\n")
+    static List<String> names(List<EqualFindings> groups) {
+        return groups.stream()
+                .map(group -> "- " + (group.first().address().isEmpty() ? "" : joined(codes(group)) + " ") + "("
+                        + MarkdownText.code(group.first().rule()) + ")\n")
                 .toList();
     }
 

@@ -59,10 +59,16 @@ final class LostResources {
         return MarkdownText.words(redactor.ownSentence(FindingPhrases.fate(one.action()) + contents(one)), 500);
     }
 
-    List<String> names(List<ClassifiedChange> resources) {
-        return resources.stream()
-                .map(one -> "- " + MarkdownText.code(address(one)) + "\n")
-                .toList();
+    /** A list item with one sentence about all of these resources. */
+    String item(List<ClassifiedChange> resources, String sentence) {
+        return resources.size() == 1
+                ? "- " + label(resources.getFirst()) + ": " + sentence + "\n"
+                : FindingList.several("resources", sentence, new LazyLines<>(resources, this::label));
+    }
+
+    /** The short form of {@link #item}. */
+    String names(List<ClassifiedChange> resources) {
+        return "- " + FindingList.joined(new LazyLines<>(resources, one -> MarkdownText.code(address(one)))) + "\n";
     }
 
     private static String contents(ClassifiedChange one) {

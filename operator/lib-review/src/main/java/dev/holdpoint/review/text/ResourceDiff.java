@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * One resource in the review's {@code diff} block.
@@ -22,8 +24,18 @@ import java.util.TreeSet;
  * @param shown the resource with every attribute that a reviewer must see
  * @param collapsed the same resource with its other attributes, for a {@code <details>} block; empty if there are none
  * @param cut whether a part of the change is omitted for lack of room
+ * @param likeness empty for a resource that must have a diff of its own
  */
-record ResourceDiff(String shown, String collapsed, boolean cut) {
+record ResourceDiff(String shown, String collapsed, boolean cut, Optional<Likeness> likeness) {
+    /** Starts the line of a resource whose diff is that of the resource above it. */
+    static final String SAME = "  # (same diff: ";
+
+    /**
+     * @param key equal for resources whose diffs differ only in their addresses and unchanged names
+     * @param line stands for this resource below the diff of such another one
+     */
+    record Likeness(List<Object> key, String line) {}
+
     /** Lines of a new resource's ordinary attributes that are shown before the rest is collapsed. */
     private static final int LINES_OF_NEW = 6;
 
@@ -31,14 +43,14 @@ record ResourceDiff(String shown, String collapsed, boolean cut) {
     private static final int MOST_CHARACTERS = 16_000;
 
     /** @param flagged whether a finding is about this resource; then nothing is collapsed */
-    static ResourceDiff of(ClassifiedChange one, boolean flagged, ReviewModel model, DiffDetail detail) {
-        String header = ResourceHeader.of(one, model);
+    static ResourceDiff of(ClassifiedChange one, String header, boolean flagged, ReviewModel model, DiffDetail detail) {
         if (one.action().effect() == Effect.NOOP) {
-            return new ResourceDiff(header, "", false);
+            return new ResourceDiff(header, "", false, Optional.empty());
         }
         Selection attributes = new Selection(one, flagged, model, detail);
         attributes.select();
         String opening = opening(one.action());
+        boolean cut = attributes.shortened || attributes.omitted > 0;
         String end = one.action().effect() == Effect.CREATE
                 ? "+ }\n"
                 : one.action().effect() == Effect.DELETE ? "- }\n" : "  }\n";
@@ -48,7 +60,33 @@ record ResourceDiff(String shown, String collapsed, boolean cut) {
                         ? ""
                         : "  # " + ResourceHeader.address(one.action().address(), model.redactor()) + "\n" + opening
                                 + DiffLine.print(flat(attributes.collapsed)) + end,
-                attributes.shortened || attributes.omitted > 0);
+                cut,
+                cut ? Optional.empty() : likeness(one, header, attributes, model));
+    }
+
+    /** Each loss, move and import is read alone. */
+    private static Optional<Likeness> likeness(
+            ClassifiedChange one, String header, Selection attributes, ReviewModel model) {
+        PlannedAction action = one.action();
+        if (one.lost() || action.moves() || action.importing()) {
+            return Optional.empty();
+        }
+        List<DiffLine> lines = new ArrayList<>(attributes.shown());
+        lines.removeAll(attributes.naming);
+        return Optional.of(new Likeness(
+                List.of(
+                        action.type(),
+                        action.effect(),
+                        ResourceHeader.what(one, model),
+                        header.lines().skip(1).toList(),
+                        attributes.flagged,
+                        lines,
+                        flat(attributes.collapsed)),
+                SAME + ResourceHeader.address(action.address(), model.redactor())
+                        + attributes.naming.stream()
+                                .map(it -> MarkdownText.line(", " + it.key() + " = " + it.text()))
+                                .collect(Collectors.joining())
+                        + ")\n"));
     }
 
     private static String opening(PlannedAction action) {
@@ -94,6 +132,10 @@ record ResourceDiff(String shown, String collapsed, boolean cut) {
         private final Map<String, Value> after;
         private final Map<String, List<DiffLine>> visible = new TreeMap<>();
         private final Map<String, List<DiffLine>> collapsed = new TreeMap<>();
+
+        /** The lines with the unchanged attributes that name the resource. */
+        private final List<DiffLine> naming = new ArrayList<>();
+
         private int characters;
         private int computed;
         private int unchanged;
@@ -159,6 +201,9 @@ record ResourceDiff(String shown, String collapsed, boolean cut) {
                                         "(same JSON, formatted differently)")));
                     } else if (AttributeDiff.isBrief(now(name)) && (isName(name) || (access && keys.isAccess(name)))) {
                         put(visible, name, render(name));
+                        if (isName(name)) {
+                            naming.addAll(visible.get(name));
+                        }
                     } else {
                         unchanged++;
                     }

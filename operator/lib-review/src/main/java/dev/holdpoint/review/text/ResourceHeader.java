@@ -6,6 +6,7 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.review.redaction.Redactor;
+import java.util.List;
 
 /** The comment lines above a resource in the diff: what happens to it, and why. */
 final class ResourceHeader {
@@ -13,7 +14,8 @@ final class ResourceHeader {
 
     private ResourceHeader() {}
 
-    static String of(ClassifiedChange one, ReviewModel model) {
+    /** @param staying the attributes with an unknown policy that is proved to stay the same */
+    static String of(ClassifiedChange one, List<String> staying, ReviewModel model) {
         Redactor redactor = model.redactor();
         PlannedAction action = one.action();
         String address = address(action.address(), redactor);
@@ -22,6 +24,15 @@ final class ResourceHeader {
         boolean onlyMoves = action.effect() == Effect.MOVE;
         return "  # " + (onlyMoves ? previous + " has moved to " + address : address + " " + what(one, model)) + "\n"
                 + remark(TemplateText.remark(one, redactor)) + remark(reason(action.reason(), redactor))
+                + remark(
+                        staying.isEmpty()
+                                ? ""
+                                : "the configuration shows that the apply leaves "
+                                        + String.join(
+                                                " and ",
+                                                staying.stream()
+                                                        .map(redactor::name)
+                                                        .toList()) + " as before")
                 + remark(action.moves() && !onlyMoves ? "moved from " + previous : "")
                 + remark(action.importing() ? "imported from " + importId(one, redactor) : "");
     }

@@ -6,7 +6,9 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.review.RuleBook;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +66,8 @@ public final class Review {
      */
     private record Section(String title, List<String> lines, List<String> names) {
         static Section of(String title, List<Finding> findings) {
-            return new Section(title, FindingList.lines(findings), FindingList.names(findings));
+            List<EqualFindings> groups = EqualFindings.in(findings);
+            return new Section(title, FindingList.lines(groups), FindingList.names(groups));
         }
 
         int lengthUpTo(int most) {
@@ -189,22 +192,30 @@ public final class Review {
         Map<String, List<Finding>> refusalsOn = refusing.stream().collect(Collectors.groupingBy(Finding::address));
         Map<String, List<Finding>> askingOn = left.stream().collect(Collectors.groupingBy(Finding::address));
         Set<Finding> taken = new HashSet<>();
-        List<ClassifiedChange> listed = new ArrayList<>();
-        List<Supplier<String>> lines = new ArrayList<>();
+        // By what is said about them: a finding, or else their fate.
+        Map<String, List<ClassifiedChange>> groups = new LinkedHashMap<>();
+        Map<String, Supplier<String>> sentences = new HashMap<>();
+        int listed = 0;
         for (ClassifiedChange one : all) {
             if (alerts.shows(one) || telling(one, refusalsOn).isPresent()) {
                 continue;
             }
             Optional<Finding> finding = telling(one, askingOn).filter(taken::add);
-            listed.add(one);
-            lines.add(() -> "- " + lost.label(one) + ": "
-                    + finding.map(it -> FindingList.sentence(it, false)).orElseGet(() -> lost.fate(one)) + "\n");
+            // A fate is short, and each loss gets a line of its own.
+            String key = finding.map(Finding::saw).orElse(Integer.toString(listed));
+            groups.computeIfAbsent(key, any -> new ArrayList<>()).add(one);
+            sentences.putIfAbsent(
+                    key,
+                    () -> finding.map(it -> FindingList.sentence(it, false)).orElseGet(() -> lost.fate(one)));
+            listed++;
         }
         left.removeAll(taken);
         return new Section(
-                title + (listed.size() == all.size() ? "" : " (besides the above)"),
-                new LazyLines<>(lines, Supplier::get),
-                lost.names(listed));
+                title + (listed == all.size() ? "" : " (besides the above)"),
+                new LazyLines<>(
+                        List.copyOf(groups.keySet()),
+                        key -> lost.item(groups.get(key), sentences.get(key).get())),
+                groups.values().stream().map(lost::names).toList());
     }
 
     private Optional<Finding> telling(ClassifiedChange one, Map<String, List<Finding>> byAddress) {
@@ -226,7 +237,7 @@ public final class Review {
                         Sentences.notChecked(model.verdict()).stream())
                 .map(Review::noteLine)
                 .toList();
-        List<Finding> findings = noted();
+        List<EqualFindings> findings = EqualFindings.in(noted());
         return new Section(
                 NOTES, concat(remarks, FindingList.lines(findings)), concat(remarks, FindingList.names(findings)));
     }

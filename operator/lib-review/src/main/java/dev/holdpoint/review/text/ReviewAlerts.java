@@ -4,7 +4,9 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The coloured boxes at the top of a review, for a reader who reads nothing else. The sections below omit what these show. */
@@ -17,7 +19,7 @@ final class ReviewAlerts {
 
     private final LostResources lost;
     private final List<Finding> dangers;
-    private final List<Finding> shownFindings = new ArrayList<>();
+    private final Set<Finding> shownFindings = new HashSet<>();
     private final List<ClassifiedChange> shownResources = new ArrayList<>();
     private final String markdown;
 
@@ -90,13 +92,15 @@ final class ReviewAlerts {
 
     /** A long list is easier to read under headings, so the box then has only the worst finding. */
     private String warning() {
-        shownFindings.addAll(dangers.size() <= MOST_FINDINGS ? dangers : dangers.subList(0, 1));
-        int more = dangers.size() - shownFindings.size();
+        List<EqualFindings> all = EqualFindings.in(dangers);
+        List<EqualFindings> shown = all.size() <= MOST_FINDINGS ? all : all.subList(0, 1);
+        shown.forEach(group -> shownFindings.addAll(group.findings()));
+        int more = all.size() - shown.size();
         return box(
                 "WARNING",
                 dangers.size() == 1
                         ? FindingList.line(dangers.getFirst())
-                        : String.join("", FindingList.lines(shownFindings))
+                        : String.join("", FindingList.lines(shown))
                                 + (more > 0 ? "- and " + more + " more below\n" : ""));
     }
 

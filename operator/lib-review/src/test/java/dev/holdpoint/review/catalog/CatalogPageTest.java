@@ -92,7 +92,16 @@ class CatalogPageTest {
             all.add("writes over what has its name");
         }
         UpdateEffects effects = facts.traits().effects();
-        effects.disruptions().forEach(it -> all.add("disruptive: " + names(it.changes())));
+        effects.disruptions()
+                .forEach(it -> all.add(switch (it.kind()) {
+                            case DISRUPTS -> "disruptive: ";
+                            case LOCKS -> "permanent: ";
+                            case NOTES -> "noted: ";
+                        }
+                        + names(it.changes())));
+        if (!effects.hardening().isEmpty()) {
+            all.add("hardening: " + names(effects.hardening().keySet()));
+        }
         effects.wipes().forEach(it -> all.add("`" + it.target() + "` names a resource that it may wipe"));
         if (!effects.routine().isEmpty()) {
             all.add("routine: " + names(effects.routine()));
@@ -112,6 +121,7 @@ class CatalogPageTest {
             case SafeSide.Partly(var inner, var when, var of) ->
                 safe(inner) + where(" while ", when) + where(" where ", of);
             case SafeSide.Exact e -> "exactly as it is";
+            case SafeSide.NothingNew n -> "without new items";
             case SafeSide.Present p -> "set";
             case SafeSide.Not(var word) -> "anything but " + word;
             case SafeSide.Ranked(var words) -> "no lower among " + String.join(", ", words);

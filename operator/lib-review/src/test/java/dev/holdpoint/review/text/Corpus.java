@@ -31,7 +31,7 @@ public final class Corpus {
             03-destroy-all, refused CRITICAL ask:destroy ask:protection-lowered refuse:mass-destroy refuse:stateful-destroy refuse:unprotect-and-destroy
             04-destroy-target-db, refused CRITICAL ask:plan-partial refuse:mass-destroy refuse:stateful-destroy
             05-replace-db-encrypted, refused CRITICAL ask:protection-lowered refuse:stateful-destroy refuse:unprotect-and-destroy
-            07-inplace-instance-class, humans NORMAL
+            07-inplace-instance-class, humans NORMAL note:disruptive-update
             08-deletion-protection-off, humans CRITICAL ask:protection-lowered
             10-backup-retention-zero, humans CRITICAL ask:backup-lowered
             11-password-rotation, humans NORMAL
@@ -43,7 +43,7 @@ public final class Corpus {
             20-rename-without-moved, refused CRITICAL note:looks-renamed refuse:stateful-destroy
             21-prevent-destroy-error, refused CRITICAL ask:protection-lowered refuse:plan-incomplete refuse:stateful-destroy refuse:unprotect-and-destroy
             24-vpc-cidr-replace-cascade, refused CRITICAL ask:destroy note:cascade note:network-exposure refuse:mass-destroy
-            25-ssm-secret-change, humans HIGH ask:secret-published
+            25-ssm-secret-change, humans HIGH ask:secret-published note:disruptive-update
             26-provisioner-added, refused HIGH refuse:code-runs
             28-target-only-ecs, humans HIGH ask:plan-partial
             32-create-before-destroy, humans HIGH ask:destroy

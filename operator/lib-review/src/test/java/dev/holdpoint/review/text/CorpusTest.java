@@ -57,11 +57,14 @@ class CorpusTest {
         model.verdict().findings().stream()
                 .filter(it ->
                         !it.rule().startsWith("destroy") && it.notChecked().isEmpty())
-                .distinct()
-                .collect(Collectors.groupingBy(Finding::rule, Collectors.counting()))
-                .forEach((rule, count) -> assertThat(review.lines().filter(line -> line.endsWith("`" + rule + "`)")))
+                .collect(Collectors.groupingBy(Finding::rule, Collectors.mapping(Finding::saw, Collectors.toSet())))
+                .forEach((rule, sentences) -> assertThat(
+                                review.lines().filter(line -> line.endsWith("`" + rule + "`)")))
                         .as(rule)
-                        .hasSize(count.intValue()));
+                        .hasSameSizeAs(sentences));
+        assertThat(model.verdict().findings())
+                .allSatisfy(it ->
+                        assertThat(review.replaceAll("(?s)```diff.*?```", "")).contains(it.address()));
         assertThat(review.lines().filter(line -> line.matches(".*(: |- )Will be (destroyed|replaced).*")))
                 .hasSize(model.seen().lost().size());
     }

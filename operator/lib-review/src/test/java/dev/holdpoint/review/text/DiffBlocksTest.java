@@ -39,4 +39,15 @@ class DiffBlocksTest {
                 .containsOnlyOnce("Shortened");
         assertThat(DiffBlocks.of(shown).isShortened()).isTrue();
     }
+
+    @Test
+    void a_folded_resource_has_the_diff_that_it_shares() {
+        String folded =
+                block("a.b", 1).stripTrailing() + "\n  # (same diff: a.c[0], name = \"x\")\n  # (same diff: a.de)\n";
+        DiffBlocks diff = DiffBlocks.of(folded + block("a.d", 1));
+
+        assertThat(diff.at("a.c").blocks()).containsExactly(folded);
+        assertThat(diff.at("a.de").blocks()).containsExactly(folded);
+        assertThat(diff.at("a.d").blocks()).containsExactly(block("a.d", 1));
+    }
 }

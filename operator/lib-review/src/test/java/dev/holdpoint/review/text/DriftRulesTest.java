@@ -37,7 +37,7 @@ class DriftRulesTest {
     @ParameterizedTest(name = "{0} {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         aws_db_instance | {"publicly_accessible": false} | {"publicly_accessible": true} | `publicly_accessible` becomes `true`, so it can be reached from outside.
-        aws_cloudwatch_log_group | {"retention_in_days": 0} | {"retention_in_days": 1} | `retention_in_days` becomes `1`, and it then acts on its own.
+        aws_cloudwatch_log_group | {"retention_in_days": 0} | {"retention_in_days": 1} | `retention_in_days` becomes `1`, so older logs are deleted.
         """)
     void it_is_asked_about(String type, String before, String after, String saw) {
         assertThat(asked(type, before, after, "")).containsExactly("drift HIGH: Changed outside Holdpoint: " + saw);
@@ -69,7 +69,7 @@ class DriftRulesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         aws_dynamodb_table | {"name": "a"} | drift CRITICAL: It stores data, and the refresh did not find it. The apply removes it from the state.
         acme_store | {"name": "a"} | drift HIGH: Its type is not in the catalog, and the refresh did not find it. The apply removes it from the state.
-        aws_s3_bucket_public_access_block | {"bucket": "a"} | drift CRITICAL: Changed outside Holdpoint: this protection is removed (delete).
+        aws_s3_bucket_public_access_block | {"bucket": "a"} | drift CRITICAL: Changed outside Holdpoint: this protection is destroyed, so its target is no longer protected.
         """)
     void what_vanished_is_asked_about(String type, String before, String finding) {
         assertThat(asked(type, before, "null", "")).containsExactly(finding);

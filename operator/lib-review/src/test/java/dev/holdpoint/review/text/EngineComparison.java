@@ -104,8 +104,10 @@ public final class EngineComparison {
     /** All of the diff about one resource, with its collapsed attributes. */
     public String entry(String address) {
         String shown = " " + redactor.address(address) + " ";
+        String folded = Pattern.quote("  # (same diff: " + redactor.address(address)) + "[,)].*";
         String entry = Stream.of(diff.split("\n\n"))
-                .filter(part -> (part.strip().lines().findFirst().orElse("") + " ").contains(shown))
+                .filter(part -> (part.strip().lines().findFirst().orElse("") + " ").contains(shown)
+                        || part.lines().anyMatch(line -> line.matches(folded)))
                 .collect(Collectors.joining("\n"));
         assertThat(entry).as("the diff of %s", address).isNotEmpty();
         return entry;

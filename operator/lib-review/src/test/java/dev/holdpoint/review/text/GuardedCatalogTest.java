@@ -166,6 +166,7 @@ class GuardedCatalogTest {
             case SafeSide.Present present -> "set";
             case SafeSide.Same same -> "set";
             case SafeSide.Exact exact -> "set";
+            case SafeSide.NothingNew nothingNew -> "set";
             case SafeSide.With(var settings) ->
                 List.of(Map.of(
                         "name",

@@ -17,8 +17,8 @@ class LedElsewhereTest {
 
     @ParameterizedTest(name = "{0} {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        aws_route53domains_registered_domain | {"name_server": [{"name": "ns-0.awsdns.com", "glue_ips": []}]} | {"name_server": [{"name": "ns0.cheap.example", "glue_ips": []}]} | acts-later: `name_server.name` becomes `ns0.cheap.example`, which changes where traffic goes.
-        aws_route53domains_registered_domain | {"name_server": [{"name": "ns-0.awsdns.com"}]} | {"name_server": [{"name": "ns-0.awsdns.com"}, {"name": "ns0.cheap.example"}]} | acts-later: `name_server.name` becomes `ns0.cheap.example`, which changes where traffic goes.
+        aws_route53domains_registered_domain | {"name_server": [{"name": "ns-0.awsdns.com", "glue_ips": []}]} | {"name_server": [{"name": "ns0.cheap.example", "glue_ips": []}]} | acts-later: `name_server.name` becomes `ns0.cheap.example`, so those name servers answer for the whole domain.
+        aws_route53domains_registered_domain | {"name_server": [{"name": "ns-0.awsdns.com"}]} | {"name_server": [{"name": "ns-0.awsdns.com"}, {"name": "ns0.cheap.example"}]} | acts-later: `name_server.name` becomes `ns0.cheap.example`, so those name servers answer for the whole domain.
         acme_domain | {"nameservers": ["a.example"]} | {"nameservers": ["a.example", "b.example"]} | protection-lowered: `nameservers` changes from nothing to `b.example`. The name suggests a security setting.
         aws_api_gateway_rest_api | {"endpoint_configuration": [{"types": ["PRIVATE"]}]} | {"endpoint_configuration": [{"types": ["REGIONAL"]}]} | protection-lowered: `endpoint_configuration.types` changes from `PRIVATE` to `REGIONAL`.
         google_container_cluster | {"control_plane_endpoints_config": [{"dns_endpoint_config": [{"allow_external_traffic": false}]}]} | {"control_plane_endpoints_config": [{"dns_endpoint_config": [{"allow_external_traffic": true}]}]} | network-exposure: `control_plane_endpoints_config.dns_endpoint_config.allow_external_traffic` becomes `true`, so it can be reached from outside.

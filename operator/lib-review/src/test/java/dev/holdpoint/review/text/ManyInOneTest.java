@@ -177,7 +177,7 @@ class ManyInOneTest {
                 .isEmpty();
         assertThat(said("acts-later", change("google_storage_bucket", "a", lifecycle(30), lifecycle(29))))
                 .containsExactly(
-                        "`lifecycle_rule.action.type` stays `Delete` in a rule that changes, and it then acts on its own.");
+                        "`lifecycle_rule.action.type` stays `Delete` in a rule that changes, so matching objects are deleted, including those that exist today.");
     }
 
     /** In each item {@code #} is its number. */

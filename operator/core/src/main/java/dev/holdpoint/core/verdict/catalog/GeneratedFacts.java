@@ -45,7 +45,7 @@ final class GeneratedFacts {
                         .map(rule -> rule.withPaths(TemplateType::snakeCase))
                         .toList(),
                 // Expiry rules are left out: their unknown values are not judged, so their updates require approval.
-                new UpdateEffects(snakeCase(routine), sides.keySet(), List.of(), List.of()));
+                UpdateEffects.of(snakeCase(routine), sides.keySet()));
         return new TypeFacts(name, false, Holds.NOTHING, sides, false, Optional.empty(), List.of(), traits, "")
                 .tightened(holds.stateful() ? holds : Holds.NOTHING, List.of(), List.of(), false);
     }

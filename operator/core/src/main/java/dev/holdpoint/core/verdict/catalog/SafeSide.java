@@ -5,6 +5,7 @@ import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.text.Frozen;
 import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +125,17 @@ public sealed interface SafeSide {
     /** What it was, and no more: a selector that is empty is for all, and for fewer with each word. */
     record Exact() implements SafeSide {}
 
+    /** A list that orders deletions: each item that was not there before deletes something. */
+    record NothingNew() implements SafeSide {
+        /** The new items; an unknown one is always new. */
+        public static List<Value> added(List<Value> before, List<Value> after) {
+            Set<Value> old = new HashSet<>(written(items(before)));
+            return written(items(after)).stream()
+                    .filter(item -> !old.contains(item))
+                    .toList();
+        }
+    }
+
     /** Anything but nothing. */
     record Present() implements SafeSide {}
 
@@ -230,6 +242,7 @@ public sealed interface SafeSide {
             case Present p -> count(before, SafeSide::there) > count(after, SafeSide::there);
             case Ranked ranked -> ranked.least(after) < ranked.least(before);
             case Rising rising -> rising.fell(before, after);
+            case NothingNew n -> !NothingNew.added(before, after).isEmpty();
             case Exact e -> !written(before).equals(written(after));
             case Falling f -> Falling.most(after).compareTo(Falling.most(before)) > 0;
             case Partly partly -> partly.side().lowers(partly.among(before), partly.among(after));
@@ -245,6 +258,7 @@ public sealed interface SafeSide {
             case Same s -> false;
             case With w -> false;
             case Exact e -> false;
+            case NothingNew n -> false;
             case Falling f -> false;
             case Partly partly -> partly.side().isOff(partly.among(List.of(value)));
             case Ranked ranked -> ranked.least(List.of(value)) <= 0;

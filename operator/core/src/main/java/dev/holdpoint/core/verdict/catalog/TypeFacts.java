@@ -150,7 +150,17 @@ public record TypeFacts(
 
     /** What is known of one thing of this type: of what it was and of what it becomes, the heavier counts. */
     TypeFacts of(Value before, Value after) {
-        return (where.isEmpty() ? this : told(before, after)).byNames(before, after);
+        TypeFacts facts = (where.isEmpty() ? this : told(before, after)).byNames(before, after);
+        return ordersDeletion(before, after) ? facts.tightened(Holds.DATA, List.of(), List.of(), false) : facts;
+    }
+
+    /** An update that deletes stored objects shows that this resource has some, although most of its type have none. */
+    private boolean ordersDeletion(Value before, Value after) {
+        return !before.isEmpty()
+                && traits.contents().stream()
+                        .anyMatch(path -> protections.get(path) instanceof SafeSide.NothingNew side
+                                && side.lowers(
+                                        before.bare().at(path), after.bare().at(path)));
     }
 
     private TypeFacts told(Value before, Value after) {

@@ -13,6 +13,7 @@ import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.catalog.TypeFacts;
 import dev.holdpoint.core.verdict.dataloss.AutomationDiff;
 import dev.holdpoint.core.verdict.dataloss.Harms;
+import dev.holdpoint.core.verdict.dataloss.LoweredProtection;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.ReferenceTarget;
@@ -23,8 +24,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Flags automation that acts after the apply, such as schedules and expiry rules. */
 final class ActsLater implements Check {
@@ -35,7 +38,7 @@ final class ActsLater implements Check {
                     + " sooner or more widely; or a template or program runs whose effects no plan shows. Automation for a"
                     + " resource that the same plan creates is exempt",
             "ask, high",
-            "It changes or deletes resources later on its own, and no plan shows that.");
+            "The plan shows only the setting, and not the resources or data that it changes or deletes.");
 
     private static final String AIM = "arn";
 
@@ -60,24 +63,15 @@ final class ActsLater implements Check {
         List<Finding> found = new ArrayList<>(TemplateFindings.in(seen));
         ComparisonBudget effort = new ComparisonBudget(seen.classified().size());
         for (ClassifiedChange one : seen.arriving()) {
-            Map<String, String> armed = isForNewResource(seen, one)
-                            || one.stack().filter(TemplateRole.Stack::expanded).isPresent()
-                    ? new LinkedHashMap<>()
-                    : armed(seen, effort, one);
-            if (Exposed.UNKNOWN.equals(armed.get(AIM)) && isTool(seen, one)) {
-                armed.remove(AIM);
-            }
-            if (!armed.isEmpty()) {
-                List<String> changes = armed.entrySet().stream()
-                        .map(acts -> "`" + acts.getKey() + "` " + becomes(seen, one, acts.getKey(), acts.getValue()))
-                        .toList();
-                boolean unknown = armed.values().stream().allMatch(Exposed.UNKNOWN::equals);
-                found.add(RULE.ask(Tier.HIGH)
-                        .at(one.action())
-                        .saw(FindingPhrases.first(changes) + so(one.facts(), unknown))
-                        .approvers(
-                                "Check what it will do, to which resources, and when.",
-                                "If it deletes, list what it would delete today before it is enabled."));
+            if (!isForNewResource(seen, one)
+                    && one.stack().filter(TemplateRole.Stack::expanded).isEmpty()) {
+                saw(seen, effort, one)
+                        .ifPresent(saw -> found.add(RULE.ask(Tier.HIGH)
+                                .at(one.action())
+                                .saw(saw)
+                                .approvers(
+                                        "Check what it will do, to which resources, and when.",
+                                        "If it deletes, list what it would delete today before it is enabled.")));
             }
             if (runs(one)) {
                 found.add(RULE.ask(Tier.HIGH)
@@ -90,20 +84,39 @@ final class ActsLater implements Check {
         return found;
     }
 
-    private static Map<String, String> armed(CheckInput seen, ComparisonBudget effort, ClassifiedChange one) {
+    /** One sentence for each effect, with the attributes that cause it. */
+    private static Optional<String> saw(CheckInput seen, ComparisonBudget effort, ClassifiedChange one) {
         Value after = seen.chosen(one);
         Map<String, String> armed =
                 new LinkedHashMap<>(AutomationDiff.of(seen.terms().catalog(), effort, one.facts(), before(one), after));
+        List<String> sentences = new ArrayList<>();
         if (armed.isEmpty() && one.member().isEmpty()) {
-            new Harms(seen, one)
-                    .expiry()
-                    .forEach(it -> armed.putIfAbsent(
-                            it.attribute(), it.detail().isEmpty() ? "more expiry" : "expire " + it.detail()));
+            Map<String, String> expiring = new LinkedHashMap<>();
+            new Harms(seen, one).expiry().forEach(it -> expiring.putIfAbsent(it.attribute(), it.detail()));
+            expiring.forEach((path, rule) ->
+                    sentences.add("`" + path + "` changes, so more data is deleted when it expires, or sooner"
+                            + (rule.isEmpty() ? "" : " (" + FindingPhrases.quoted(rule) + ")") + "."));
         }
         Manifests.kind(one.action())
                 .map(CLAIMS::get)
                 .ifPresent(path -> armed.putAll(Exposed.of(Map.of(path, Set.of("?*")), before(one), after)));
-        return armed;
+        if (Exposed.UNKNOWN.equals(armed.get(AIM)) && isTool(seen, one)) {
+            armed.remove(AIM);
+        }
+        // Overwritten reports these.
+        LoweredProtection.in(one).stream().filter(LoweredProtection::ofContents).forEach(it -> armed.remove(it.path()));
+        armed.keySet().stream()
+                .collect(Collectors.groupingBy(
+                        path -> effect(one.facts(), path), LinkedHashMap::new, Collectors.toList()))
+                .forEach((effect, paths) -> sentences.add(FindingPhrases.first(paths.stream()
+                                .map(path -> "`" + path + "` " + becomes(seen, one, path, armed.get(path)))
+                                .toList())
+                        + effect.map(it -> (paths.stream().map(armed::get).allMatch(Exposed.UNKNOWN::equals)
+                                                ? ". Depending on the value, "
+                                                : ", so ")
+                                        + it + ".")
+                                .orElse(", and no plan shows what it creates, changes or deletes.")));
+        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 
     private static boolean runs(ClassifiedChange one) {
@@ -113,13 +126,19 @@ final class ActsLater implements Check {
                 && RUNS.matcher(one.action().type()).matches();
     }
 
-    private static String so(TypeFacts facts, boolean unknown) {
-        if (facts.traits().beyond()) {
-            return ", and no plan shows what it creates, changes or deletes.";
+    /**
+     * Empty for a program or template, whose effects the catalog cannot know.
+     *
+     * @param path an attribute, or a block that is unknown as a whole
+     */
+    private static Optional<String> effect(TypeFacts facts, String path) {
+        if (CLAIMS.containsValue(path)) {
+            return Optional.of("the pod can change or delete the data on that volume");
         }
-        return facts.holds() == Holds.NETWORK || facts.holds() == Holds.ROUTING
-                ? ", which " + (unknown ? "may change" : "changes") + " where traffic goes."
-                : ", and it " + (unknown ? "may then act" : "then acts") + " on its own.";
+        return facts.traits().acts().keySet().stream()
+                .filter(it -> it.equals(path) || it.startsWith(path + "."))
+                .findFirst()
+                .map(facts.traits().effects().later()::get);
     }
 
     /** What runs by being made runs again when it is replaced, whatever changed. */
@@ -141,10 +160,7 @@ final class ActsLater implements Check {
 
     /** What a schedule hands over may be secret as a whole. */
     private static String becomes(CheckInput seen, ClassifiedChange one, String path, String value) {
-        boolean hidden = seen.traced()
-                .shown(one.action())
-                .flatMap(it -> it.after().at(path).stream())
-                .anyMatch(Value.Secret.class::isInstance);
+        boolean hidden = seen.traced().hides(one.action(), path);
         Value before = one.stood();
         boolean stays = !before.isEmpty()
                 && path.indexOf('.') >= 0

@@ -46,6 +46,7 @@ public final class Checks {
             new DestroyOfUnknown(),
             new LooksRenamed(),
             new Cascade(),
+            new OutputChanged(),
             new Adopts(),
             new ReplaceRequested(),
             new UndeclaredEffect(),

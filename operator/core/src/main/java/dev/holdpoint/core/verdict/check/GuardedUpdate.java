@@ -28,7 +28,7 @@ final class GuardedUpdate implements Check {
             "guarded-update",
             Rule.Group.ATTENTION,
             "an update changes an attribute of a guarded resource, or of one of its settings, and neither the catalog"
-                    + " nor a policy lists that attribute. Tags, labels, descriptions and computed values are exempt",
+                    + " nor a policy lists that attribute. Tags, labels, descriptions, computed values and listed hardening are exempt",
             "ask, high",
             "Some updates in place delete data, and the plan does not say which.");
 
@@ -76,6 +76,13 @@ final class GuardedUpdate implements Check {
                 seen.chosen(one),
                 path -> one.facts().traits().effects().understands(path)
                         || one.facts().protections().get(path) instanceof SafeSide.Only
+                        || one.facts()
+                                .traits()
+                                .effects()
+                                .hardens(
+                                        path,
+                                        one.action().before().bare(),
+                                        one.action().after().bare())
                         || harmful.contains(path)
                         || seen.isComputed(one, path),
                 one.facts().traits().effects()::listsBelow);

@@ -13,6 +13,7 @@ import dev.holdpoint.core.verdict.attributes.Unordered;
 import dev.holdpoint.core.verdict.catalog.Catalog;
 import dev.holdpoint.core.verdict.catalog.Exposed;
 import dev.holdpoint.core.verdict.catalog.Traits;
+import dev.holdpoint.core.verdict.iam.DeferredPolicies;
 import dev.holdpoint.core.verdict.iam.GoogleRights;
 import dev.holdpoint.core.verdict.iam.IamPolicyDiff;
 import dev.holdpoint.core.verdict.iam.PolicyTexts;
@@ -29,7 +30,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Flags wider permissions. Policies are compared as documents, so a different order or spelling is no change. */
 final class IdentityWidened implements Check {
@@ -37,7 +37,7 @@ final class IdentityWidened implements Check {
             "identity-widened",
             Rule.Group.EXPOSURE,
             "a policy newly allows a wildcard, identity management, access to all data or secrets, or an account,"
-                    + " a person or everyone; or it denies less or drops conditions; or a near-admin role is granted; or a"
+                    + " a person or everyone; or it denies less, drops conditions, or locks out all but a few callers or networks; or a near-admin role is granted; or a"
                     + " credential is created; or a service may newly assume a role; or a container gets privileges on its"
                     + " node; or a Kubernetes role may delete namespaces or volumes or change admission; or another"
                     + " project's account gets a Google Cloud permission",
@@ -45,6 +45,7 @@ final class IdentityWidened implements Check {
             "Anyone who compromises this identity gets these permissions.");
 
     private static final Set<String> ACCOUNTS = Set.of("google_service_account", "google_project_service_identity");
+    private static final String UNKNOWN_BINDINGS = becomes("policy_data", Exposed.UNKNOWN);
     private static final String UNCHECKED = "bypass_policy_lockout_safety_check";
 
     @Override
@@ -56,24 +57,28 @@ final class IdentityWidened implements Check {
     public List<Finding> judge(CheckInput seen) {
         List<Finding> found = new ArrayList<>();
         ComparisonBudget effort = new ComparisonBudget(seen.classified().size());
-        Set<String> deferred = seen.plan().actions().stream()
-                .filter(action ->
-                        action.effect() == Effect.READ && action.type().endsWith("_policy_document"))
-                .map(action -> Address.configured(action.address()))
-                .collect(Collectors.toSet());
+
         DeferredPolicies policies = new DeferredPolicies(seen);
         for (ClassifiedChange planned : seen.arriving()) {
             ClassifiedChange one = policies.settled(planned);
-            Set<String> more = more(seen, one, one.action().before().bare(), effort);
-            if (more.isEmpty() && one.isAimedAnew()) {
-                more = more(seen, one, Value.nothing(), effort);
+            IamPolicyDiff.Changes changes =
+                    changes(seen, one, one.action().before().bare(), effort);
+            if (changes.more().isEmpty() && one.isAimedAnew()) {
+                changes = changes(seen, one, Value.nothing(), effort);
             }
-            List<String> documents = more.contains(IamPolicyDiff.UNKNOWN) ? documents(seen, one, deferred) : List.of();
-            if (!documents.isEmpty()) {
-                // The expression may do anything with a document, so the finding stays.
-                more.remove(IamPolicyDiff.UNKNOWN);
-                more.add("its policy is known only after apply; it refers to " + FindingPhrases.list(documents)
-                        + ", so read that document in the diff");
+            if (!changes.lockOuts().isEmpty()) {
+                found.add(RULE.ask(Tier.HIGH)
+                        .at(one.action())
+                        .saw(FindingPhrases.list(changes.lockOuts()) + ".")
+                        .because(
+                                "A denial overrides every permission, including those that other stacks and accounts rely on.")
+                        .approvers(
+                                "List who uses this resource today, and check that the denial spares each of them.",
+                                "Check that it spares the identities that plan and apply this stack."));
+            }
+            Set<String> more = changes.more();
+            if (more.contains(IamPolicyDiff.UNKNOWN) || more.contains(UNKNOWN_BINDINGS)) {
+                explain(more, policies.widened(one, effort, isNew(seen, one)), policies.documents(one));
             }
             if (!more.isEmpty()) {
                 found.add(RULE.ask(Tier.HIGH)
@@ -87,19 +92,21 @@ final class IdentityWidened implements Check {
         return found;
     }
 
-    /** Those of the policy documents that are read during the apply to which the resource's policies refer. */
-    private static List<String> documents(CheckInput seen, ClassifiedChange one, Set<String> deferred) {
-        String address = Address.configured(one.action().address());
-        String module = Address.module(address);
-        Map<String, Set<String>> references = seen.plan().configured().getOrDefault(address, Map.of());
-        return one.facts().traits().policies().stream()
-                .flatMap(attribute -> references.getOrDefault(attribute, Set.of()).stream())
-                .filter(reference -> deferred.contains(module.isEmpty() ? reference : module + "." + reference))
-                .distinct()
-                .toList();
+    /** The expression may do anything with a document, so the finding stays whatever the known parts allow. */
+    private static void explain(Set<String> more, Set<String> widened, List<String> documents) {
+        if (!widened.isEmpty() || !documents.isEmpty()) {
+            more.removeAll(List.of(IamPolicyDiff.UNKNOWN, UNKNOWN_BINDINGS));
+            more.add(
+                    widened.isEmpty()
+                            ? "its policy is known only after apply; it refers to " + FindingPhrases.list(documents)
+                                    + ", so read that document in the diff"
+                            : "its policy is known only after apply, but the known parts already show that "
+                                    + FindingPhrases.list(widened));
+        }
     }
 
-    private static Set<String> more(CheckInput seen, ClassifiedChange one, Value before, ComparisonBudget effort) {
+    private static IamPolicyDiff.Changes changes(
+            CheckInput seen, ClassifiedChange one, Value before, ComparisonBudget effort) {
         Traits traits = one.facts().traits();
         Value after = seen.chosen(one);
         Set<String> more = new TreeSet<>();
@@ -120,7 +127,7 @@ final class IdentityWidened implements Check {
                                 after.at(path).getFirst()))
                         .ifPresent(word -> roles.put(path, word)));
         NodeRights.of(seen.terms().catalog(), before, after).forEach(roles::putIfAbsent);
-        roles.forEach((path, value) -> more.add("`" + path + "` " + Exposed.becomes(value)));
+        roles.forEach((path, value) -> more.add(becomes(path, value)));
         if (roles.isEmpty() && isPowerful(seen, one, after)) {
             for (String path : traits.holders()) {
                 Set<String> old = before.isEmpty() ? Set.of() : Frozen.set(Exposed.words(before.at(path)));
@@ -130,8 +137,12 @@ final class IdentityWidened implements Check {
             }
         }
         Catalog catalog = seen.terms().catalog();
+        Set<String> lockOuts = new TreeSet<>();
         for (PolicyTexts.Change change : PolicyTexts.changes(catalog, one, before, after)) {
-            more.addAll(IamPolicyDiff.of(catalog, effort, change.before(), change.after(), isNew(seen, one)));
+            IamPolicyDiff.Changes policy =
+                    IamPolicyDiff.of(catalog, effort, change.before(), change.after(), isNew(seen, one));
+            more.addAll(policy.more());
+            lockOuts.addAll(policy.lockOuts());
         }
         Set<String> rights = ClusterRights.more(before, after);
         // A wildcard that is new says more than any list of what it covers.
@@ -144,7 +155,11 @@ final class IdentityWidened implements Check {
         if (roles.isEmpty() && ClusterAdmins.grow(catalog, before, after)) {
             more.add("someone joins a group with full cluster access (`system:masters`)");
         }
-        return more;
+        return new IamPolicyDiff.Changes(more, lockOuts);
+    }
+
+    private static String becomes(String path, String value) {
+        return "`" + path + "` " + Exposed.becomes(value);
     }
 
     /** The one member is an account that this configuration manages, by the name that Google gave it. */

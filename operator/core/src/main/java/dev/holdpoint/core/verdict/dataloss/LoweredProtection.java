@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.dataloss;
 
 import dev.holdpoint.core.plan.Canonical;
 import dev.holdpoint.core.plan.Effect;
+import dev.holdpoint.core.plan.Marks;
 import dev.holdpoint.core.plan.Unmatched;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.verdict.FindingPhrases;
@@ -205,7 +206,12 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
     /** A sentence for people. */
     public String sentence() {
         if (path.isEmpty()) {
-            return "this protection is removed (" + one.action().effect().word() + ").";
+            return one.action().effect() == Effect.FORGET
+                    ? "this protection leaves the state, so no plan shows when it is weakened or removed."
+                    : "this protection is "
+                            + (one.action().effect().isReplace()
+                                    ? "replaced, so its target is unprotected for a time, or for good."
+                                    : "destroyed, so its target is no longer protected.");
         }
         if (empties()) {
             return "`" + path + "` "
@@ -228,6 +234,12 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
     private String lost() {
 
         List<Value> now = one.action().after().at(path);
+        if (one.facts().protections().get(path) instanceof SafeSide.NothingNew) {
+            List<String> named = addedNames();
+            return isUnknown()
+                    ? "is known only after apply, so it may name anything"
+                    : "now names " + (named.isEmpty() ? "a new entry" : FindingPhrases.quotedList(named));
+        }
         if (!(one.facts().protections().get(path) instanceof SafeSide.Same)) {
             return "changes from " + before + " to " + after;
         }
@@ -243,12 +255,25 @@ public record LoweredProtection(ClassifiedChange one, String path, String before
 
     /** The columns or other named parts that are removed. */
     List<String> removedNames() {
+        if (one.facts().protections().get(path) instanceof SafeSide.NothingNew) {
+            return addedNames();
+        }
         List<Value> old = one.action().before().at(path);
         return one.facts().protections().get(path) instanceof SafeSide.Same
                 ? Unmatched.places(old, one.action().after().at(path)).stream()
                         .flatMap(place -> old.get(place).plain().stream())
                         .toList()
                 : List.of();
+    }
+
+    /** Empty if any of them is sensitive. */
+    private List<String> addedNames() {
+        List<Value> now = one.action().after().at(path);
+        return now.stream().anyMatch(Marks::hides)
+                ? List.of()
+                : SafeSide.NothingNew.added(one.action().before().at(path), now).stream()
+                        .flatMap(name -> name.plain().stream())
+                        .toList();
     }
 
     private static String word(SafeSide side, List<Value> values) {

@@ -46,6 +46,15 @@ final class AwsActions {
             "codecommit:getfile",
             "codecommit:getblob");
 
+    private static final List<String> READING = List.of(
+            "kms:decrypt",
+            "sqs:receivemessage",
+            "ecr:batchgetimage",
+            "elasticfilesystem:clientmount",
+            "dynamodb:query",
+            "es:eshttpget",
+            "execute-api:invoke");
+
     /** Whoever may do one of these can have any other right. */
     private static final Pattern IDENTITIES = Pattern.compile("(iam|sts|sso|organizations):.*");
 
@@ -176,6 +185,11 @@ final class AwsActions {
         List<String> known =
                 service.isEmpty() || hasWildcard(service) ? GIVING : GIVING_BY_SERVICE.getOrDefault(service, List.of());
         return known.stream().anyMatch(giving -> Glob.matches(action, giving));
+    }
+
+    /** Whether clients need it to read a resource's data or messages. */
+    static boolean reads(String action) {
+        return gives(action) || READING.stream().anyMatch(reading -> Glob.matches(action, reading));
     }
 
     static boolean ofIdentities(String action) {

@@ -1,6 +1,7 @@
 package dev.holdpoint.core.verdict.iam;
 
 import dev.holdpoint.core.plan.Value;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,13 +13,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the {@code statement} blocks of {@code aws_iam_policy_document} with a policy in JSON. */
-public final class DocumentStatements {
+/** Turns the {@code statement} blocks of {@code aws_iam_policy_document} into a policy in JSON, and compares such policies. */
+final class DocumentStatements {
     private static final Value VERSION = new Value.Text("2012-10-17");
+    private static final Value NO_ID = new Value.Text("");
     private static final Value EVERYONE = new Value.Text("*");
 
-    /** The caller follows the source documents, and the others are results. */
-    private static final Set<String> IGNORED = Set.of("source_policy_documents", "id", "json", "minified_json");
+    private static final String STATEMENT = "Statement";
+
+    /** The arguments that are accounted for, and the results. */
+    private static final Set<String> READ =
+            Set.of("statement", "source_policy_documents", "id", "json", "minified_json");
 
     private static final Map<String, String> COPIED = Map.of(
             "sid",
@@ -40,42 +45,51 @@ public final class DocumentStatements {
     private DocumentStatements() {}
 
     /**
-     * Whether the documents are certain to give exactly the policy's statements.
+     * The policy that a data source gives. An unknown statement stands for whatever else may change it.
      *
-     * @param documents the planned values of the data sources
-     * @param placeholders words that must occur in none of them
+     * @param sources its source documents, parsed
      */
-    public static boolean areSame(List<Value> documents, List<String> placeholders, Value policy) {
-        List<Value> blocks = documents.stream()
-                .flatMap(it -> items(set(it).get("statement")).stream())
-                .toList();
-        List<Value> ids = blocks.stream()
-                .map(it -> set(it).get("sid"))
+    static Value policy(List<Value> sources, Map<String, Value> arguments) {
+        Value document = Value.Fields.of(arguments);
+        List<Value> statements = new ArrayList<>();
+        for (Value source : sources) {
+            statements.addAll(statements(source));
+            if (!hasOnly(source, Set.of(STATEMENT), "Version")) {
+                statements.add(Value.unknown());
+            }
+        }
+        items(set(document).get("statement")).forEach(block -> statements.add(statement(block)));
+        List<Value> ids = statements.stream()
+                .map(it -> set(it).get("Sid"))
                 .filter(Objects::nonNull)
                 .toList();
         // Of two statements with one id, the provider keeps only one.
-        if (!documents.stream().allMatch(DocumentStatements::hasOnlyStatements)
-                || new HashSet<>(ids).size() < ids.size()) {
-            return false;
+        if (!hasOnly(document, READ, "version") || new HashSet<>(ids).size() < ids.size()) {
+            statements.add(Value.unknown());
         }
-        return canonical(Value.Fields.of(Map.of(
-                        "Version",
-                        VERSION,
-                        "Statement",
-                        new Value.Many(blocks.stream()
-                                .map(DocumentStatements::statement)
-                                .toList()))))
+        return Value.Fields.of(Map.of("Version", VERSION, STATEMENT, new Value.Many(statements)));
+    }
+
+    static List<Value> statements(Value policy) {
+        return items(set(policy).get(STATEMENT));
+    }
+
+    /**
+     * Whether a forecast is certain to be exactly the old policy.
+     *
+     * @param placeholders words that must not occur in it
+     */
+    static boolean areSame(Value forecast, List<String> placeholders, Value old) {
+        return canonical(forecast)
                 .filter(text -> placeholders.stream().noneMatch(text::contains))
-                .filter(text -> canonical(policy).equals(Optional.of(text)))
+                .filter(text -> canonical(old).equals(Optional.of(text)))
                 .isPresent();
     }
 
-    private static boolean hasOnlyStatements(Value document) {
+    private static boolean hasOnly(Value document, Set<String> names, String version) {
         return document instanceof Value.Fields
                 && set(document).entrySet().stream()
-                        .allMatch(it -> IGNORED.contains(it.getKey())
-                                || it.getKey().equals("statement")
-                                || it.equals(Map.entry("version", VERSION)));
+                        .allMatch(it -> names.contains(it.getKey()) || it.equals(Map.entry(version, VERSION)));
     }
 
     private static Value statement(Value block) {
@@ -120,6 +134,8 @@ public final class DocumentStatements {
     private static Map<String, Value> set(Value block) {
         Map<String, Value> set = new HashMap<>(block instanceof Value.Fields(var entries) ? entries : Map.of());
         set.values().removeIf(it -> it instanceof Value.Null || it.equals(new Value.Many(List.of())));
+        set.remove("sid", NO_ID);
+        set.remove("Sid", NO_ID);
         return set;
     }
 
@@ -137,11 +153,12 @@ public final class DocumentStatements {
                 joined(items.stream().map(DocumentStatements::canonical).toList());
             case Value.Fields(var entries) ->
                 joined(entries.entrySet().stream()
+                                .filter(it -> !it.equals(Map.entry("Sid", NO_ID)))
                                 .map(it -> canonical(new Value.Text(it.getKey()))
                                         .flatMap(key -> canonical(it.getValue()).map(text -> key + "(" + text + ")")))
                                 .toList())
                         .map(text -> "{" + text + "}");
-            case Value other -> Optional.empty();
+            case Value other -> other.plain();
         };
     }
 

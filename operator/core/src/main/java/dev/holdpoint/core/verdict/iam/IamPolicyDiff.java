@@ -38,11 +38,23 @@ public final class IamPolicyDiff {
     private final List<Statement> old;
     private final List<Statement> now = new ArrayList<>();
     private final Set<String> more = new TreeSet<>();
+    private final Set<String> lockOuts = new TreeSet<>();
 
     private final boolean empty;
 
     /** Whether some of it was not compared any more. */
     private boolean skipped;
+
+    /** Whether the new statements have unknown parts, and may be incomplete. */
+    private boolean partial;
+
+    /**
+     * What requires approval, as clauses for people.
+     *
+     * @param more new permissions, and denials that end
+     * @param lockOuts new denials that can lock out existing clients or the administrators
+     */
+    public record Changes(Set<String> more, Set<String> lockOuts) {}
 
     private IamPolicyDiff(ComparisonBudget effort, List<Statement> old, boolean empty) {
         this.effort = effort;
@@ -50,22 +62,41 @@ public final class IamPolicyDiff {
         this.empty = empty;
     }
 
-    /**
-     * For people; none when nothing of it needs one.
-     *
-     * @param empty whether what it guards is made by the same plan, and holds nothing yet
-     */
-    public static Set<String> of(
+    /** @param empty whether the plan creates the resource that the policies protect */
+    public static Changes of(
             Catalog catalog, ComparisonBudget effort, List<Value> before, List<Value> after, boolean empty) {
-        IamPolicyDiff change = new IamPolicyDiff(
-                effort,
-                before.stream()
-                        .flatMap(value -> policy(catalog, value).stream())
-                        .flatMap(document -> document.statements().stream())
-                        .toList(),
-                empty);
+        IamPolicyDiff change = new IamPolicyDiff(effort, statements(catalog, before), empty);
         after.forEach(value -> change.read(catalog, value));
         return change.compared();
+    }
+
+    /** The same for statements with unknown parts, of which only what is certainly new is named. */
+    static Changes ofKnownParts(
+            Catalog catalog, ComparisonBudget effort, List<Value> before, List<Value> statements, boolean empty) {
+        IamPolicyDiff change = new IamPolicyDiff(effort, statements(catalog, before), empty);
+        change.partial = true;
+        statements.forEach(it -> PolicyDocument.of(Value.Fields.of(Map.of("Statement", withUnknownParts(it))))
+                .ifPresent(policy -> change.now.addAll(policy.statements())));
+        return change.compared();
+    }
+
+    private static Value withUnknownParts(Value value) {
+        return switch (value) {
+            case Value.Many(var items) ->
+                new Value.Many(
+                        items.stream().map(IamPolicyDiff::withUnknownParts).toList());
+            case Value.Fields(var entries) ->
+                Value.Fields.of(entries.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, it -> withUnknownParts(it.getValue()))));
+            case Value other -> PolicyForecast.isKnown(other) ? other : new Value.Text(PolicyDocument.UNKNOWN_PART);
+        };
+    }
+
+    private static List<Statement> statements(Catalog catalog, List<Value> texts) {
+        return texts.stream()
+                .flatMap(value -> policy(catalog, value).stream())
+                .flatMap(document -> document.statements().stream())
+                .toList();
     }
 
     private void read(Catalog catalog, Value document) {
@@ -81,7 +112,7 @@ public final class IamPolicyDiff {
         return text.plain().flatMap(catalog::document).flatMap(PolicyDocument::of);
     }
 
-    private Set<String> compared() {
+    private Changes compared() {
         boolean ofOneAccount = empty && accounts().size() == 1;
         List<Statement> come = without(now, old);
         come.stream()
@@ -93,24 +124,21 @@ public final class IamPolicyDiff {
         come.stream()
                 .filter(IamPolicyDiff::locksOut)
                 .filter(denied -> !isAmong(old, denied))
-                .forEach(denied ->
-                        more.add("it denies nearly everything, even to the administrators who would have to fix it"));
+                .forEach(denied -> lockOuts.add(
+                        "it denies nearly everything, even to the administrators who would have to fix it"));
         if (!empty) {
             come.stream()
-                    .filter(IamPolicyDiff::letsInFromOnePlace)
-                    .filter(denied -> !isAmong(old, denied))
-                    .forEach(
-                            denied -> more.add(
-                                    "it denies nearly everything from other sources, perhaps even to the administrators who would have to fix it"));
+                    .filter(denied -> lockOut(denied).isPresent() && !isAmong(old, denied))
+                    .forEach(denied -> lockOuts.add(lockOut(denied).orElseThrow()));
         }
-        if (!more.contains(UNKNOWN)) {
+        if (!partial && !more.contains(UNKNOWN)) {
             without(old, now).stream()
                     .filter(Statement::denies)
                     .filter(denied -> !isAmong(now, denied))
                     .forEach(denied -> more.add("it no longer denies " + list(denied.actions())));
         }
         // Alone: among thousands of other sentences nobody would read it.
-        return skipped ? Set.of(TOO_MUCH) : more;
+        return skipped ? new Changes(Set.of(TOO_MUCH), Set.of()) : new Changes(more, lockOuts);
     }
 
     /** Those that the others do not have just so; most stand in both. */
@@ -120,7 +148,7 @@ public final class IamPolicyDiff {
     }
 
     private boolean isAmong(List<Statement> others, Statement one) {
-        return any(others, other -> one.within(effort, other));
+        return any(others, other -> (partial ? one.assuming(other) : one).within(effort, other));
     }
 
     private boolean any(List<Statement> others, Predicate<Statement> which) {
@@ -142,14 +170,36 @@ public final class IamPolicyDiff {
         return one.conditions().isEmpty() && isForAll(one);
     }
 
-    /** Only what comes from these addresses or networks is spared, whoever it is. */
-    private static boolean letsInFromOnePlace(Statement one) {
-        return !one.principals().isEmpty()
-                && one.conditions().keySet().stream().anyMatch(PolicyConditions::sparesAPlace)
-                && one.conditions().keySet().stream()
-                        .allMatch(condition ->
-                                PolicyConditions.sparesAPlace(condition) || PolicyConditions.isAboutServices(condition))
-                && isForAll(one);
+    /** The words for a denial that spares only some networks or callers, or that stops all reading. */
+    private static Optional<String> lockOut(Statement one) {
+        Set<String> conditions = one.conditions().keySet();
+        boolean places = conditions.stream().anyMatch(PolicyConditions::sparesAPlace);
+        boolean callers = conditions.stream().anyMatch(PolicyConditions::sparesACaller);
+        boolean sparesFew = (places || callers)
+                && conditions.stream()
+                        .allMatch(it -> PolicyConditions.sparesAPlace(it)
+                                || PolicyConditions.sparesACaller(it)
+                                || PolicyConditions.isAboutServices(it)
+                                || PolicyConditions.isAboutPresence(it));
+        boolean allBut = one.allBut().contains("NotPrincipal");
+        if (!one.denies()
+                || locksOut(one)
+                || !(sparesFew || conditions.isEmpty())
+                || !(allBut || one.principals().contains(ALL))) {
+            return Optional.empty();
+        }
+        String whom = places
+                ? "from other sources"
+                : callers || allBut ? "to all but the callers that it names" : "to everyone";
+        if (isForAll(one)) {
+            return Optional.of("it denies nearly everything " + whom
+                    + ", perhaps even to the administrators who would have to fix it");
+        }
+        Set<String> reads =
+                one.actions().stream().filter(AwsActions::reads).collect(Collectors.toCollection(TreeSet::new));
+        return reads.isEmpty()
+                ? Optional.empty()
+                : Optional.of("it denies " + list(reads) + " " + whom + ", so existing readers can lose access");
     }
 
     private static boolean isForAll(Statement one) {

@@ -25,6 +25,10 @@ final class PolicyConditions {
     private static final Set<String> PLACES =
             Set.of("aws:sourceip", "aws:sourcevpc", "aws:sourcevpce", "aws:vpcsourceip");
 
+    /** Who makes a request, or through which service or access point. */
+    private static final Pattern CALLERS = Pattern.compile(
+            "aws:(principal(arn|account|orgid|orgpaths|type|servicename(slist)?|tag/.+)|userid|username|source(arn|account|orgid|orgpaths|identity)|calledvia.*)|s3:dataaccesspoint(arn|account)|kms:(calleraccount|viaservice)");
+
     /** Before and behind the operator itself. */
     private static final Pattern AROUND = Pattern.compile("^For(AnyValue|AllValues):|IfExists$");
 
@@ -54,6 +58,20 @@ final class PolicyConditions {
     /** Whether a denial under this condition spares whoever comes from some place. */
     static boolean sparesAPlace(String condition) {
         return operator(condition).contains("Not") && PLACES.contains(condition.substring(condition.indexOf(' ') + 1));
+    }
+
+    /** Whether a denial under this condition spares only the callers that it names. */
+    static boolean sparesACaller(String condition) {
+        return operator(condition).contains("Not")
+                && CALLERS.matcher(condition.substring(condition.indexOf(' ') + 1))
+                        .matches();
+    }
+
+    /** Whether it only asks that a request has one of the keys above, as most do. */
+    static boolean isAboutPresence(String condition) {
+        String key = condition.substring(condition.indexOf(' ') + 1);
+        return operator(condition).equals("Null")
+                && (PLACES.contains(key) || CALLERS.matcher(key).matches());
     }
 
     /** What spares AWS's own services spares no person. */

@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
  * @param statements in their order
  */
 public record PolicyDocument(List<Statement> statements) {
+    /** Stands for a part that is known only after apply, in a policy that is read for its known parts. */
+    static final String UNKNOWN_PART = "(known after apply)";
+
     private static final String ALL = "*";
     private static final String EFFECT = "Effect";
     private static final String ALLOW = "Allow";
@@ -67,6 +70,21 @@ public record PolicyDocument(List<Statement> statements) {
                 }
             }
             return parts;
+        }
+
+        /** The same, if its unknown parts turn out as in the other statement. */
+        Statement assuming(Statement other) {
+            return new Statement(
+                    denies,
+                    isUnknown(actions) ? other.actions : actions,
+                    isUnknown(resources) ? other.resources : resources,
+                    isUnknown(principals) ? other.principals : principals,
+                    allBut,
+                    conditions.values().stream().anyMatch(Statement::isUnknown) ? other.conditions : conditions);
+        }
+
+        private static boolean isUnknown(Set<String> words) {
+            return words.stream().anyMatch(word -> word.contains(UNKNOWN_PART));
         }
 
         /** The same under other conditions. */

@@ -173,20 +173,22 @@ public record CheckInput(
         Traits traits = one.facts().traits();
         Effect effect = one.action().effect();
         Set<String> usual = effect == Effect.CREATE || effect.isReplace() ? traits.written() : traits.blocks();
-        return plan.chosen(
+        ComputedValues computed = new ComputedValues(this, one);
+        return computed.withoutNested(plan.chosen(
                 one.action(),
                 written(one.action())
                         .map(DeclaredResource::set)
                         .filter(set -> !set.isEmpty())
                         .orElse(usual),
-                written(one.action()).map(DeclaredResource::unset).orElse(Set.of()));
+                computed.unset()));
     }
 
     /** Whether the path is in an attribute that the configuration does not set, and that the provider computes during the apply. */
     public boolean isComputed(ClassifiedChange one, String path) {
         String attribute = path.split("\\.", 2)[0];
         return one.action().after().bare().at(attribute).getFirst() instanceof Value.Unknown
-                && chosen(one).at(attribute).getFirst().isEmpty();
+                ? chosen(one).at(attribute).getFirst().isEmpty()
+                : new ComputedValues(this, one).isInNested(path);
     }
 
     /** What stands written for a thing; empty when no tree is at hand. */

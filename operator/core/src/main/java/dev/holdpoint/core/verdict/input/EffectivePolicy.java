@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param recovery empty unless the stack lets Holdpoint check recovery points
  * @param maintenance whether every policy has that option
  * @param edition the lowest of the policies
+ * @param outputConsumers the stacks that may read this stack's outputs
  */
 public record EffectivePolicy(
         boolean production,
@@ -35,10 +36,12 @@ public record EffectivePolicy(
         Optional<RecoveryTerms> recovery,
         PlanIdentity planIdentity,
         boolean maintenance,
-        Edition edition) {
+        Edition edition,
+        List<String> outputConsumers) {
     public EffectivePolicy {
         guards = List.copyOf(guards);
         gate = List.copyOf(gate);
+        outputConsumers = List.copyOf(outputConsumers);
     }
 
     /** At any time, and with a gate that lives elsewhere. */
@@ -56,7 +59,8 @@ public record EffectivePolicy(
                 Optional.empty(),
                 PlanIdentity.UNKNOWN,
                 false,
-                Edition.FIRST);
+                Edition.FIRST,
+                List.of());
     }
 
     /** With the stack's opt-in to recovery points. */
@@ -73,7 +77,8 @@ public record EffectivePolicy(
                 terms,
                 planIdentity,
                 maintenance,
-                edition);
+                edition,
+                outputConsumers);
     }
 
     public EffectivePolicy withMaintenance(boolean allowed) {
@@ -89,7 +94,8 @@ public record EffectivePolicy(
                 recovery,
                 planIdentity,
                 allowed,
-                edition);
+                edition,
+                outputConsumers);
     }
 
     public EffectivePolicy withEdition(Edition lowest) {
@@ -105,7 +111,25 @@ public record EffectivePolicy(
                 recovery,
                 planIdentity,
                 maintenance,
-                lowest);
+                lowest,
+                outputConsumers);
+    }
+
+    public EffectivePolicy readBy(List<String> consumers) {
+        return new EffectivePolicy(
+                production,
+                guards,
+                massDestroy,
+                permits,
+                catalog,
+                gate,
+                closed,
+                disposable,
+                recovery,
+                planIdentity,
+                maintenance,
+                edition,
+                consumers);
     }
 
     /** With the identity of the stack's plan runs. */
@@ -122,7 +146,8 @@ public record EffectivePolicy(
                 recovery,
                 identity,
                 maintenance,
-                edition);
+                edition,
+                outputConsumers);
     }
 
     /** With what the gate lives on. */
@@ -139,7 +164,8 @@ public record EffectivePolicy(
                 recovery,
                 planIdentity,
                 maintenance,
-                edition);
+                edition,
+                outputConsumers);
     }
 
     /** At a moment at which nothing may be applied, for this reason. */
@@ -156,7 +182,8 @@ public record EffectivePolicy(
                 recovery,
                 planIdentity,
                 maintenance,
-                edition);
+                edition,
+                outputConsumers);
     }
 
     /** With what the platform said of the stack's end, where that counts today. */
@@ -173,7 +200,8 @@ public record EffectivePolicy(
                 recovery,
                 planIdentity,
                 maintenance,
-                edition);
+                edition,
+                outputConsumers);
     }
 
     /** With these guards lifted, by name: for which addresses, and how. */
@@ -193,7 +221,8 @@ public record EffectivePolicy(
                 recovery,
                 planIdentity,
                 maintenance,
-                edition);
+                edition,
+                outputConsumers);
     }
 
     /**

@@ -129,8 +129,14 @@ public final class ReferenceTarget {
         String kind = attribute.replaceAll("_(arn|id|name)s?$", "");
         return (type.endsWith(kind.substring(kind.lastIndexOf('_') + 1))
                         && (service(type).equals(service(one.action().type()))
+                                || isDefaultOfNetwork(one, type)
                                 || one.facts().traits().grants().contains(attribute)))
                 || isRoleOn(one, attribute, type);
+    }
+
+    /** AWS creates a default security group with each network. */
+    private static boolean isDefaultOfNetwork(ClassifiedChange one, String type) {
+        return type.equals("aws_vpc") && one.action().type().startsWith("aws_default_");
     }
 
     private static boolean isRoleOn(ClassifiedChange one, String attribute, String type) {

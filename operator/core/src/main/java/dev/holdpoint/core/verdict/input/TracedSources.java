@@ -2,6 +2,7 @@ package dev.holdpoint.core.verdict.input;
 
 import dev.holdpoint.core.plan.Address;
 import dev.holdpoint.core.plan.PlannedAction;
+import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.DeclaredResource;
 import java.util.List;
 import java.util.Map;
@@ -21,15 +22,21 @@ public record TracedSources(
 
     /** False if the configuration before the change is known not to set this attribute. */
     public boolean mayHaveSet(PlannedAction action, String attribute) {
-        return base.map(it -> it.get()
-                        .getOrDefault(Address.configured(action.stateAddress()), DeclaredResource.NOWHERE)
-                        .set()
-                        .contains(attribute))
-                .orElse(true);
+        return declaredBefore(action).map(it -> it.set().contains(attribute)).orElse(true);
+    }
+
+    Optional<DeclaredResource> declaredBefore(PlannedAction action) {
+        return base.map(
+                it -> it.get().getOrDefault(Address.configured(action.stateAddress()), DeclaredResource.NOWHERE));
     }
 
     /** The action as the review shows it, and any deposed objects at its address. */
     public Stream<PlannedAction> shown(PlannedAction action) {
         return masked.getOrDefault(action.address(), List.of(action)).stream();
+    }
+
+    /** Whether the review masks the new value at this path. */
+    public boolean hides(PlannedAction action, String path) {
+        return shown(action).flatMap(it -> it.after().at(path).stream()).anyMatch(Value.Secret.class::isInstance);
     }
 }
