@@ -538,7 +538,16 @@ google_access_context_manager_service_perimeter:
       to: "?*"
       target: parent
       changes: [status.resources, status.restricted_services]
-google_access_context_manager_service_perimeters: {holds: nothing, protects: {holds: data, by: parent}, exposures: {service_perimeters.status.ingress_policies.ingress_from.identity_type: {unsafe: "ANY_*"}}, overwrites: "true", acts: {parent: {unsafe: "*"}}, effect: all perimeters of that access policy that are not listed here are deleted}
+google_access_context_manager_service_perimeters:
+  holds: nothing
+  protects: {holds: data, by: parent}
+  exposures: {service_perimeters.status.ingress_policies.ingress_from.identity_type: {unsafe: "ANY_*"}}
+  overwrites: "true"
+  disrupts:
+    - effect: all perimeters of that access policy that are not listed here are deleted
+      to: "?*"
+      target: parent
+      changes: [parent]
 google_access_context_manager_service_perimeter_resource:
   holds: nothing
   protects: {holds: data, by: resource}

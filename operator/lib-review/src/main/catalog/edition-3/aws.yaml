@@ -360,7 +360,7 @@ aws_guardduty_organization_configuration: {holds: nothing}
 aws_guardduty_organization_configuration_feature: {holds: nothing}
 aws_guardduty_publishing_destination: {holds: actor}
 aws_guardduty_threatintelset: {holds: nothing}
-aws_inspector2_filter: {holds: actor, acts: {action: {unsafe: SUPPRESS}}}
+aws_inspector2_filter: {holds: actor, acts: {action: {unsafe: SUPPRESS}}, effect: matching Inspector findings are hidden and raise no alert}
 aws_inspector2_organization_configuration: {holds: nothing}
 aws_securityhub_action_target: {holds: actor}
 aws_securityhub_automation_rule: {holds: actor}

@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 /** Rounds that an older version opened must end at an upgrade that would review them in other words. */
 class PreviewFormatTest {
-    private static final String KNOWN = "format 17 755e7eef31920d0d248b011cbbb52f1ef36fd26d2cf4739478544a7214c9819c";
+    private static final String KNOWN = "format 18 755e7eef31920d0d248b011cbbb52f1ef36fd26d2cf4739478544a7214c9819c";
 
     private static ReviewModel judged(String plan) {
         ReviewCommand command = new ReviewCommand();

@@ -13,20 +13,28 @@ final class FindingList {
     private static final int LONGEST_SAW = 700;
     private static final int LONGEST_STEP = 500;
 
-    /** Characters after which one finding names no further address. */
-    private static final int LONGEST_ADDRESSES = 4_000;
-
     private FindingList() {}
 
-    static List<String> lines(List<EqualFindings> groups) {
-        return new LazyLines<>(
-                groups,
-                group -> group.addresses().size() == 1
-                        ? "- " + line(group.first()) + "\n"
-                        : several(
-                                group.first().type().isEmpty() ? "places" : "resources",
-                                sentence(group.first(), false),
-                                codes(group)));
+    static ItemList items(List<EqualFindings> groups) {
+        ItemList items = new ItemList();
+        for (EqualFindings group : groups) {
+            Finding first = group.first();
+            List<String> addresses = group.addresses();
+            String rule = "(" + MarkdownText.code(first.rule()) + ")";
+            if (addresses.size() == 1) {
+                items.add(
+                        () -> line(first),
+                        (first.address().isEmpty() ? "" : MarkdownText.code(first.address()) + " ") + rule);
+            } else {
+                items.add(
+                        first.type().isEmpty() ? "places" : "resources",
+                        addresses,
+                        new LazyLines<>(addresses, MarkdownText::code),
+                        () -> sentence(first, false),
+                        " " + rule);
+            }
+        }
+        return items;
     }
 
     /** The address, what was found, and the rule. */
@@ -35,36 +43,10 @@ final class FindingList {
                 + sentence(finding, false);
     }
 
-    /** A list item with one sentence about several resources, and their labels below it. */
-    static String several(String noun, String sentence, List<String> labels) {
-        return "- **Each of " + labels.size() + " " + noun + "**: " + sentence + "\n  - " + joined(labels) + "\n";
-    }
-
-    private static List<String> codes(EqualFindings group) {
-        return new LazyLines<>(group.addresses(), MarkdownText::code);
-    }
-
-    static String joined(List<String> labels) {
-        StringBuilder text = new StringBuilder(labels.getFirst());
-        int named = 1;
-        while (named < labels.size() && text.length() < LONGEST_ADDRESSES) {
-            text.append(", ").append(labels.get(named++));
-        }
-        return text + (named < labels.size() ? " and " + (labels.size() - named) + " more" : "");
-    }
-
     /** @param refusing whether to say that the rule refuses the plan, where no heading does */
     static String sentence(Finding finding, boolean refusing) {
         return MarkdownText.words(finding.saw(), LONGEST_SAW) + (refusing ? " (refused by " : " (")
                 + MarkdownText.code(finding.rule()) + ")";
-    }
-
-    /** Short lines for the findings that have no room for their text. */
-    static List<String> names(List<EqualFindings> groups) {
-        return groups.stream()
-                .map(group -> "- " + (group.first().address().isEmpty() ? "" : joined(codes(group)) + " ") + "("
-                        + MarkdownText.code(group.first().rule()) + ")\n")
-                .toList();
     }
 
     /** Why each rule matters and who should do what. */

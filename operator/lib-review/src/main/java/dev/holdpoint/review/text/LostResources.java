@@ -9,6 +9,7 @@ import dev.holdpoint.core.verdict.template.TemplateRole;
 import dev.holdpoint.review.redaction.Redactor;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The resources that a plan destroys, replaces or removes from the state; those that store data come first. */
@@ -59,16 +60,19 @@ final class LostResources {
         return MarkdownText.words(redactor.ownSentence(FindingPhrases.fate(one.action()) + contents(one)), 500);
     }
 
-    /** A list item with one sentence about all of these resources. */
-    String item(List<ClassifiedChange> resources, String sentence) {
-        return resources.size() == 1
-                ? "- " + label(resources.getFirst()) + ": " + sentence + "\n"
-                : FindingList.several("resources", sentence, new LazyLines<>(resources, this::label));
-    }
-
-    /** The short form of {@link #item}. */
-    String names(List<ClassifiedChange> resources) {
-        return "- " + FindingList.joined(new LazyLines<>(resources, one -> MarkdownText.code(address(one)))) + "\n";
+    /** Adds one sentence about all of these resources. */
+    void addTo(ItemList items, List<ClassifiedChange> resources, Supplier<String> sentence) {
+        ClassifiedChange first = resources.getFirst();
+        if (resources.size() == 1) {
+            items.add(() -> label(first) + ": " + sentence.get(), MarkdownText.code(address(first)));
+        } else {
+            items.add(
+                    "resources",
+                    resources.stream().map(this::address).toList(),
+                    new LazyLines<>(resources, this::label),
+                    sentence,
+                    "");
+        }
     }
 
     private static String contents(ClassifiedChange one) {

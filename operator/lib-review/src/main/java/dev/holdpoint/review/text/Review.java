@@ -66,8 +66,11 @@ public final class Review {
      */
     private record Section(String title, List<String> lines, List<String> names) {
         static Section of(String title, List<Finding> findings) {
-            List<EqualFindings> groups = EqualFindings.in(findings);
-            return new Section(title, FindingList.lines(groups), FindingList.names(groups));
+            return of(title, FindingList.items(EqualFindings.in(findings)));
+        }
+
+        static Section of(String title, ItemList items) {
+            return new Section(title, items.lines(), items.names());
         }
 
         int lengthUpTo(int most) {
@@ -210,12 +213,9 @@ public final class Review {
             listed++;
         }
         left.removeAll(taken);
-        return new Section(
-                title + (listed == all.size() ? "" : " (besides the above)"),
-                new LazyLines<>(
-                        List.copyOf(groups.keySet()),
-                        key -> lost.item(groups.get(key), sentences.get(key).get())),
-                groups.values().stream().map(lost::names).toList());
+        ItemList items = new ItemList();
+        groups.forEach((key, resources) -> lost.addTo(items, resources, sentences.get(key)));
+        return Section.of(title + (listed == all.size() ? "" : " (besides the above)"), items);
     }
 
     private Optional<Finding> telling(ClassifiedChange one, Map<String, List<Finding>> byAddress) {
@@ -237,9 +237,8 @@ public final class Review {
                         Sentences.notChecked(model.verdict()).stream())
                 .map(Review::noteLine)
                 .toList();
-        List<EqualFindings> findings = EqualFindings.in(noted());
-        return new Section(
-                NOTES, concat(remarks, FindingList.lines(findings)), concat(remarks, FindingList.names(findings)));
+        ItemList findings = FindingList.items(EqualFindings.in(noted()));
+        return new Section(NOTES, concat(remarks, findings.lines()), concat(remarks, findings.names()));
     }
 
     static String noteLine(String remark) {

@@ -5,13 +5,16 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The coloured boxes at the top of a review, for a reader who reads nothing else. The sections below omit what these show. */
 final class ReviewAlerts {
-    private static final int MOST_RESOURCES = 3;
+    private static final int MOST_ITEMS = 3;
+    private static final int MOST_RESOURCES = 12;
     private static final int MOST_FINDINGS = 4;
 
     /** Characters after which a box names no further resource. */
@@ -57,31 +60,54 @@ final class ReviewAlerts {
         if (stateful.isEmpty()) {
             return "";
         }
-        StringBuilder text = new StringBuilder(title + "\n");
+        // Each resource with its findings, so that its address is not repeated for each. Those with equal ones share an
+        // item.
+        Map<List<String>, List<ClassifiedChange>> items = new LinkedHashMap<>();
         int named = 0;
-        while (named < Math.min(MOST_RESOURCES, stateful.size()) && text.length() < FULL_BOX) {
-            text.append(resource(stateful.get(named++)));
+        int length = 0;
+        while (named < Math.min(MOST_RESOURCES, stateful.size()) && length < FULL_BOX) {
+            ClassifiedChange one = stateful.get(named);
+            List<Finding> findings = findings(one);
+            List<String> sentences = sentences(one, findings);
+            if (!items.containsKey(sentences) && items.size() == MOST_ITEMS) {
+                break;
+            }
+            length += lost.label(one).length()
+                    + (items.containsKey(sentences)
+                            ? 0
+                            : String.join("", sentences).length());
+            items.computeIfAbsent(sentences, any -> new ArrayList<>()).add(one);
+            shownFindings.addAll(findings);
+            shownResources.add(one);
+            named++;
         }
+        StringBuilder text = new StringBuilder(title + "\n");
+        items.forEach((sentences, same) -> text.append(item(same, sentences)));
         int more = stateful.size() - named;
         return box(kind, text + (more > 0 ? "- and " + more + " more below\n" : ""));
     }
 
-    /** The resource with its findings, so that its address is not repeated for each. */
-    private String resource(ClassifiedChange one) {
+    private List<Finding> findings(ClassifiedChange one) {
         String address = lost.address(one);
-        List<Finding> findings = dangers.stream()
+        return dangers.stream()
                 .filter(finding -> finding.address().equals(address) && !shows(finding))
                 .limit(MOST_FINDINGS)
                 .toList();
+    }
+
+    private List<String> sentences(ClassifiedChange one, List<Finding> findings) {
         List<String> sentences = new ArrayList<>();
         if (findings.stream().noneMatch(finding -> lost.tellsFate(finding, one))) {
             sentences.add(lost.fate(one));
         }
         findings.forEach(
                 finding -> sentences.add(FindingList.sentence(finding, finding.severity() == Severity.REFUSE)));
-        shownFindings.addAll(findings);
-        shownResources.add(one);
-        return "- " + lost.label(one) + ":"
+        return sentences;
+    }
+
+    private String item(List<ClassifiedChange> resources, List<String> sentences) {
+        return "- " + resources.stream().map(lost::label).collect(Collectors.joining(", "))
+                + (resources.size() == 1 ? ":" : ", each:")
                 + (sentences.size() == 1
                         ? " " + sentences.getFirst()
                         : sentences.stream()
@@ -94,13 +120,16 @@ final class ReviewAlerts {
     private String warning() {
         List<EqualFindings> all = EqualFindings.in(dangers);
         List<EqualFindings> shown = all.size() <= MOST_FINDINGS ? all : all.subList(0, 1);
-        shown.forEach(group -> shownFindings.addAll(group.findings()));
+        for (EqualFindings group : shown) {
+            Set<String> named = new HashSet<>(group.addresses().subList(0, ItemList.fitting(group.addresses())));
+            group.findings().stream().filter(it -> named.contains(it.address())).forEach(shownFindings::add);
+        }
         int more = all.size() - shown.size();
         return box(
                 "WARNING",
                 dangers.size() == 1
                         ? FindingList.line(dangers.getFirst())
-                        : String.join("", FindingList.lines(shown))
+                        : FindingList.items(shown).withoutContinued()
                                 + (more > 0 ? "- and " + more + " more below\n" : ""));
     }
 

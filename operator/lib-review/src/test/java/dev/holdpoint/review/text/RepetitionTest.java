@@ -81,7 +81,7 @@ class RepetitionTest {
         assertThat(review)
                 .hasSizeLessThanOrEqualTo(Review.LIMIT)
                 .contains("Each of 2000 resources", "updating `shards`")
-                .containsPattern("` and \\d+ more");
+                .containsPattern("` and \\d+ more below");
     }
 
     @Test
@@ -115,5 +115,18 @@ class RepetitionTest {
                         .filter(it -> it.rule().equals("output-changed"))
                         .map(Finding::saw))
                 .containsExactlyElementsOf(Stream.ofNullable(note).toList());
+    }
+
+    @Test
+    void equal_losses_share_their_sentences() {
+        GuardedPlan plan = new GuardedPlan("aws_s3_bucket.old");
+        for (int i = 0; i < 4; i++) {
+            plan.with("aws_s3_bucket.old[" + i + "]", GuardedPlan.yaml("{bucket: b" + i + "}"), null, "delete");
+        }
+
+        assertThat(plan.review())
+                .containsOnlyOnce("Will be destroyed. It stores data.")
+                .containsOnlyOnce("the guard 'shop-data' covers it")
+                .contains("**`aws_s3_bucket.old[3]`** (`\"b3\"`), each:");
     }
 }

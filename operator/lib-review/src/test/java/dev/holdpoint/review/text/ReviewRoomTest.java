@@ -20,9 +20,10 @@ class ReviewRoomTest {
                     + " \"from_port\": 22, \"to_port\": 22, \"cidr_blocks\": [\"0.0.0.0/0\"]}}";
 
     private static Stream<String> resources(int count, String type, String name, String change) {
-        return IntStream.range(0, count).mapToObj(i -> """
+        return IntStream.range(0, count)
+                .mapToObj(i -> """
                         {"address": "%1$s.%2$s-%3$d", "mode": "managed", "type": "%1$s", "name": "%2$s-%3$d",
-                         "provider_name": "p", "change": %4$s}""".formatted(type, name, i, change));
+                         "provider_name": "p", "change": %4$s}""".formatted(type, name, i, change.replace("INDEX", Integer.toString(i))));
     }
 
     private static String review(Stream<String> resources) {
@@ -42,7 +43,7 @@ class ReviewRoomTest {
                                 "aws_instance",
                                 "tagged",
                                 "{\"actions\": [\"update\"], \"before\": {\"tags\": {\"a\": \"b\"}},"
-                                        + " \"after\": {\"tags\": {\"a\": \"c\"}}}"))
+                                        + " \"after\": {\"tags\": {\"a\": \"cINDEX\"}}}"))
                 .flatMap(all -> all));
 
         assertThat(review.length()).isLessThanOrEqualTo(Review.LIMIT);

@@ -1,5 +1,5 @@
 variable "strict" { default = true }
-variable "extra" { default = "{}" }
+variable "extra" { default = "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:*\", \"Principal\": \"*\"}]}" }
 
 locals {
   policy = replace(data.aws_iam_policy_document.combined[0].json, "_BUCKET_", "shop-assets")

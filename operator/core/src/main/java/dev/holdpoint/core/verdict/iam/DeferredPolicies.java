@@ -128,7 +128,8 @@ public final class DeferredPolicies {
         return seen.plan().configured().getOrDefault(address, Map.of()).getOrDefault(attribute, Set.of()).stream()
                 .sorted()
                 .filter(DOCUMENT.asMatchPredicate())
-                .flatMap(it -> Stream.of(it.substring(Address.block(it).length()), ValueOutline.Reference.OWN_KEY)
+                .flatMap(it -> Stream.of(
+                                it.substring(Address.block(it).length()), ValueOutline.Reference.OWN_KEY, "[0]")
                         .map(key -> new ValueOutline.Reference(
                                 module.isEmpty() ? "" : module + ".", Address.block(it), key, "json"))
                         .filter(reference -> values.read(AppliedValues.address(reference, action.address()))
