@@ -61,5 +61,4 @@ github 5: # in 6
   - github_repository_environment.prevent_self_review
   - github_repository_vulnerability_alerts
   - github_workflow_repository_permissions
-google 7: [google_compute_machine_image, google_firebase_database_instance, google_dataform_repository,
-  google_dataform_repository_release_config, google_dataform_repository_workflow_config] # in google-beta
+google 7: [google_compute_machine_image, google_firebase_database_instance, google_dataform_repository] # in google-beta

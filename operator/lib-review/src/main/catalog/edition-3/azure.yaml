@@ -36,7 +36,6 @@ azurerm_monitor_scheduled_query_rules_alert: {holds: actor}
 azurerm_monitor_scheduled_query_rules_log: {holds: actor}
 azurerm_monitor_smart_detector_alert_rule: {holds: actor}
 azurerm_network_connection_monitor: {holds: actor}
-azurerm_network_watcher: {holds: nothing}
 azurerm_portal_dashboard: {holds: nothing}
 azurerm_resource_group_cost_management_export: {holds: actor}
 azurerm_resource_group_cost_management_view: {holds: nothing}
@@ -78,7 +77,7 @@ azurerm_cdn_endpoint_custom_domain: {holds: routing}
 azurerm_cdn_frontdoor_custom_domain: {holds: routing}
 azurerm_cdn_frontdoor_custom_domain_association: {holds: routing}
 azurerm_cdn_frontdoor_endpoint: {holds: routing}
-azurerm_cdn_frontdoor_firewall_policy: {holds: network, standards: {mode: {safe: Prevention}}}
+azurerm_cdn_frontdoor_firewall_policy: {holds: network, standards: {enabled: {safe: "true"}, mode: {safe: Prevention}}}
 azurerm_cdn_frontdoor_origin: {holds: routing}
 azurerm_cdn_frontdoor_origin_group: {holds: routing}
 azurerm_cdn_frontdoor_route: {holds: routing}
@@ -89,9 +88,9 @@ azurerm_cdn_frontdoor_security_policy: {holds: nothing, protects: {holds: routin
 azurerm_cdn_profile: {holds: routing}
 azurerm_frontdoor: {holds: routing}
 azurerm_frontdoor_custom_https_configuration: {holds: routing}
-azurerm_frontdoor_firewall_policy: {holds: network, standards: {mode: {safe: Prevention}}}
+azurerm_frontdoor_firewall_policy: {holds: network, standards: {enabled: {safe: "true"}, mode: {safe: Prevention}}}
 azurerm_frontdoor_rules_engine: {holds: routing}
-azurerm_web_application_firewall_policy: {holds: network, standards: {policy_settings.mode: {safe: Prevention}}}
+azurerm_web_application_firewall_policy: {holds: network, standards: {policy_settings.enabled: {safe: "true"}, policy_settings.mode: {safe: Prevention}}}
 
 # API Management
 azurerm_api_management_api: {holds: routing}
@@ -107,7 +106,6 @@ azurerm_api_management_api_tag_description: {holds: nothing}
 azurerm_api_management_api_version_set: {holds: routing}
 azurerm_api_management_authorization_server: {holds: identity}
 azurerm_api_management_backend: {holds: routing}
-azurerm_api_management_custom_domain: {holds: routing}
 azurerm_api_management_diagnostic: {holds: nothing}
 azurerm_api_management_email_template: {holds: nothing}
 azurerm_api_management_gateway_api: {holds: routing}
@@ -127,7 +125,7 @@ azurerm_api_management_named_value: {holds: nothing, where: {secret: {"true": se
 azurerm_api_management_notification_recipient_email: {holds: nothing}
 azurerm_api_management_notification_recipient_user: {holds: nothing}
 azurerm_api_management_openid_connect_provider: {holds: identity}
-azurerm_api_management_policy: {holds: routing}
+azurerm_api_management_policy: {holds: routing, overwrites: "true"}
 azurerm_api_management_policy_fragment: {holds: routing}
 azurerm_api_management_product_api: {holds: routing}
 azurerm_api_management_product_group: {holds: identity}
@@ -164,7 +162,6 @@ azurerm_express_route_connection: {holds: network}
 azurerm_express_route_gateway: {holds: network}
 azurerm_firewall_application_rule_collection: {holds: network}
 azurerm_firewall_network_rule_collection: {holds: network}
-azurerm_firewall_policy: {holds: network}
 azurerm_ip_group: {holds: network}
 azurerm_ip_group_cidr: {holds: network}
 azurerm_local_network_gateway: {holds: network}
@@ -218,12 +215,9 @@ azurerm_capacity_reservation: {holds: compute}
 azurerm_capacity_reservation_group: {holds: nothing}
 azurerm_cognitive_deployment: {holds: compute}
 azurerm_container_app_custom_domain: {holds: routing}
-azurerm_container_app_environment: {holds: compute}
-azurerm_container_app_environment_custom_domain: {holds: routing}
 azurerm_container_app_environment_dapr_component: {holds: nothing}
 azurerm_container_app_environment_managed_certificate: {holds: routing}
 azurerm_container_app_environment_storage: {holds: nothing}
-azurerm_container_app_job: {holds: actor}
 azurerm_container_registry_agent_pool: {holds: compute}
 azurerm_container_registry_cache_rule: {holds: routing}
 azurerm_container_registry_webhook: {holds: actor}
@@ -238,22 +232,10 @@ azurerm_web_app_active_slot: {holds: routing}
 azurerm_web_app_hybrid_connection: {holds: network}
 
 # events
-azurerm_eventgrid_domain: {holds: routing}
-azurerm_eventgrid_domain_topic: {holds: routing}
-azurerm_eventgrid_event_subscription: {holds: routing}
-azurerm_eventgrid_system_topic: {holds: routing}
-azurerm_eventgrid_system_topic_event_subscription: {holds: routing}
-azurerm_eventgrid_topic: {holds: routing}
 azurerm_eventhub_consumer_group: {holds: nothing}
 
 # identities and policies
-azurerm_container_registry_scope_map: {holds: identity}
-azurerm_container_registry_token: {holds: identity}
-azurerm_cosmosdb_mongo_role_definition: {holds: identity}
-azurerm_cosmosdb_sql_role_definition: {holds: identity}
 azurerm_databricks_access_connector: {holds: identity}
-azurerm_management_group: {holds: identity}
-azurerm_redis_cache_access_policy: {holds: identity}
 azurerm_ssh_public_key: {holds: identity}
 
 # Data Factory

@@ -10,8 +10,7 @@ google_cloud_asset_project_feed: {holds: actor}
 google_cloud_quotas_quota_preference: {holds: nothing}
 google_essential_contacts_contact: {holds: routing}
 google_logging_log_scope: {holds: nothing}
-google_logging_log_view: {holds: nothing}
-google_logging_metric: {holds: nothing}
+google_logging_log_view: {holds: identity}
 google_logging_saved_query: {holds: nothing}
 google_monitoring_custom_service: {holds: nothing}
 google_monitoring_dashboard: {holds: nothing}
@@ -113,19 +112,13 @@ google_service_networking_connection: {holds: network}
 google_vpc_access_connector: {holds: network}
 
 # compute, builds and events
-google_cloud_run_v2_worker_pool: {holds: compute}
 google_cloudbuild_worker_pool: {holds: compute}
 google_cloudbuildv2_connection: {holds: identity}
 google_cloudbuildv2_repository: {holds: routing}
-google_clouddeploy_target: {holds: nothing}
+google_clouddeploy_target: {holds: nothing, standards: {require_approval: {safe: "true"}}}
 google_compute_reservation: {holds: compute}
-google_dataproc_autoscaling_policy: {holds: nothing}
-google_eventarc_channel: {holds: routing}
 google_eventarc_enrollment: {holds: actor}
 google_eventarc_google_api_source: {holds: actor}
-google_eventarc_pipeline: {holds: actor}
-google_eventarc_trigger: {holds: actor}
-google_pubsub_schema: {holds: nothing}
 google_storage_notification: {holds: actor}
 
 # BigQuery, Dataform and indexes
@@ -133,10 +126,8 @@ google_bigquery_bi_reservation: {holds: compute}
 google_bigquery_connection: {holds: identity}
 google_bigquery_reservation: {holds: compute}
 google_bigquery_reservation_assignment: {holds: nothing}
-google_bigquery_routine: {holds: nothing}
+google_bigquery_routine: {holds: nothing, where: {data_governance_type: {DATA_MASKING: identity}}}
 google_dataform_repository: {holds: data, restore: "its Git remote, which lacks the workspaces' uncommitted files", routine: [display_name]}
-google_dataform_repository_release_config: {holds: actor}
-google_dataform_repository_workflow_config: {holds: actor, acts: {cron_schedule: {unsafe: "*"}}, effect: the workflow's SQL runs on that schedule}
 google_firestore_index: {holds: nothing, restore: "building it again from the documents"}
 
 # identities
@@ -145,7 +136,5 @@ google_iap_tunnel_dest_group: {holds: identity}
 google_identity_platform_default_supported_idp_config: {holds: identity}
 google_identity_platform_inbound_saml_config: {holds: identity}
 google_identity_platform_oauth_idp_config: {holds: identity}
-google_tags_location_tag_binding: {holds: identity}
-google_tags_tag_binding: {holds: identity}
 google_tags_tag_key: {holds: identity}
 google_tags_tag_value: {holds: identity}
