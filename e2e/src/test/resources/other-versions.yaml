@@ -57,7 +57,6 @@ github 5: # in 6
   - github_actions_organization_workflow_permissions
   - github_dependabot_organization_secret_repository
   - github_organization_repository_role
-  - github_repository_custom_property
   - github_repository_environment.prevent_self_review
   - github_repository_vulnerability_alerts
   - github_workflow_repository_permissions

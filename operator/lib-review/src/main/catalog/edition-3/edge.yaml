@@ -22,7 +22,7 @@ cloudflare_email_routing_settings: {holds: routing}
 cloudflare_healthcheck: {holds: actor}
 cloudflare_hostname_tls_setting: {holds: routing}
 cloudflare_hyperdrive_config: {holds: routing}
-cloudflare_image_variant: {holds: nothing}
+cloudflare_image_variant: {holds: nothing, exposures: {never_require_signed_urls: {unsafe: "true"}}}
 cloudflare_load_balancer_monitor: {holds: actor}
 cloudflare_load_balancer_monitor_group: {holds: actor}
 cloudflare_load_balancer_pool: {holds: routing}
@@ -63,7 +63,6 @@ cloudflare_authenticated_origin_pulls_settings: {holds: identity}
 cloudflare_bot_management: {holds: network}
 cloudflare_filter: {holds: network}
 cloudflare_firewall_rule: {holds: network}
-cloudflare_list: {holds: network}
 cloudflare_list_item: {holds: network}
 cloudflare_origin_ca_certificate: {holds: identity}
 cloudflare_page_shield_policy: {holds: network}
@@ -77,14 +76,12 @@ cloudflare_zero_trust_access_tag: {holds: nothing}
 cloudflare_zero_trust_device_posture_rule: {holds: identity}
 cloudflare_zero_trust_dns_location: {holds: network}
 cloudflare_zero_trust_gateway_policy: {holds: network}
-cloudflare_zero_trust_list: {holds: network}
 cloudflare_zero_trust_tunnel_cloudflared_config: {holds: routing}
 cloudflare_zero_trust_tunnel_cloudflared_route: {holds: network}
 cloudflare_zero_trust_tunnel_cloudflared_virtual_network: {holds: network}
 cloudflare_zone_lockdown: {holds: network}
 
 # Cloudflare: Workers
-cloudflare_queue_consumer: {holds: routing}
 cloudflare_snippet: {holds: compute}
 cloudflare_workers_cron_trigger: {holds: actor}
 cloudflare_workers_custom_domain: {holds: routing}
@@ -93,8 +90,6 @@ cloudflare_workers_script_subdomain: {holds: routing, exposures: {enabled: {unsa
 
 # Fastly
 fastly_alert: {holds: actor}
-fastly_compute_acl: {holds: network}
-fastly_compute_acl_entries: {holds: network}
 fastly_configstore: {holds: data, restore: "an export that was made before"}
 fastly_custom_dashboard: {holds: nothing}
 fastly_domain: {holds: routing}
@@ -114,19 +109,17 @@ fastly_ngwaf_alert_opsgenie_integration: {holds: actor}
 fastly_ngwaf_alert_pagerduty_integration: {holds: actor}
 fastly_ngwaf_alert_slack_integration: {holds: actor}
 fastly_ngwaf_alert_webhook_integration: {holds: actor}
-fastly_ngwaf_redaction: {holds: nothing}
 fastly_ngwaf_thresholds: {holds: network}
 fastly_ngwaf_virtual_patches: {holds: network}
 fastly_ngwaf_workspace_list: {holds: network}
 fastly_ngwaf_workspace_rule: {holds: network}
 fastly_ngwaf_workspace_signal: {holds: network}
 fastly_object_storage_access_keys: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
-fastly_secretstore: {holds: secrets, restore: "its values, where somebody still has them"}
-fastly_service_acl_entries: {holds: network}
 fastly_service_authorization: {holds: identity, privileges: {permission: {unsafe: full}}}
-fastly_service_compute: {holds: compute, where: {dictionary.write_only: {"true": secrets, "false": data}}, routine: [backend, domain, package, version_comment]}
-fastly_service_dynamic_snippet_content: {holds: routing}
-fastly_service_vcl: {holds: routing, where: {dictionary.write_only: {"true": secrets, "false": data}}, routine: [backend, cache_setting, condition, default_host, default_ttl, director, domain, gzip, header, healthcheck, http3, request_setting, response_object, snippet, stale_if_error, stale_if_error_ttl, vcl, version_comment]}
+# Dictionaries, ACLs and dynamic snippets can be filled outside Terraform, and are deleted with their block.
+# The attributes under `where` have a value in every such block.
+fastly_service_compute: {holds: compute, where: {dictionary.force_destroy: {"true": data, "false": data}, dictionary.write_only: {"true": secrets, "false": data}}, routine: [backend, domain, package, version_comment]}
+fastly_service_vcl: {holds: routing, where: {acl.force_destroy: {"true": data, "false": data}, dictionary.force_destroy: {"true": data, "false": data}, dictionary.write_only: {"true": secrets, "false": data}, dynamicsnippet.type: {init: data, recv: data, hash: data, hit: data, miss: data, pass: data, fetch: data, error: data, deliver: data, log: data, none: data}}, routine: [backend, cache_setting, condition, default_host, default_ttl, director, domain, gzip, header, healthcheck, http3, request_setting, response_object, snippet, stale_if_error, stale_if_error_ttl, vcl, version_comment]}
 fastly_tls_activation: {holds: routing}
 fastly_tls_certificate: {holds: routing}
 fastly_tls_mutual_authentication: {holds: identity}

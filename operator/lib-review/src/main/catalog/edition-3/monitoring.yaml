@@ -33,7 +33,6 @@ datadog_integration_pagerduty: {holds: routing}
 datadog_integration_pagerduty_service_object: {holds: routing}
 datadog_integration_slack_channel: {holds: routing}
 datadog_ip_allowlist: {holds: network}
-datadog_logs_archive: {holds: actor}
 datadog_logs_custom_destination: {holds: actor}
 datadog_logs_custom_pipeline: {holds: actor}
 datadog_logs_integration_pipeline: {holds: actor}
@@ -69,7 +68,7 @@ datadog_slo_correction: {holds: nothing}
 datadog_software_catalog: {holds: nothing}
 datadog_spans_metric: {holds: nothing}
 datadog_synthetics_concurrency_cap: {holds: nothing}
-datadog_synthetics_global_variable: {holds: nothing, where: {secure: {"true": secrets}}}
+datadog_synthetics_global_variable: {holds: nothing, where: {secure: {"true": secrets}, is_totp: {"true": secrets}, is_fido: {"true": secrets}}}
 datadog_synthetics_suite: {holds: actor}
 datadog_synthetics_test: {holds: actor}
 datadog_team: {holds: identity}
@@ -151,7 +150,6 @@ newrelic_alert_channel: {holds: routing}
 newrelic_alert_compound_condition: {holds: actor}
 newrelic_alert_condition: {holds: actor}
 newrelic_alert_muting_rule: {holds: actor}
-newrelic_alert_policy: {holds: routing}
 newrelic_alert_policy_channel: {holds: routing}
 newrelic_api_access_key: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 newrelic_cloud_aws_integrations: {holds: actor}
@@ -210,9 +208,9 @@ pagerduty_alert_grouping_setting: {holds: nothing}
 pagerduty_business_service: {holds: nothing}
 pagerduty_business_service_subscriber: {holds: routing}
 pagerduty_escalation_policy: {holds: routing}
-pagerduty_event_orchestration: {holds: routing, restore: "creating it again; it gets another key, which each sender needs"}
+pagerduty_event_orchestration: {holds: secrets, restore: "creating it again; it gets another key, which each sender needs"}
 pagerduty_event_orchestration_global: {holds: routing}
-pagerduty_event_orchestration_integration: {holds: routing, restore: "creating it again; it gets another key, which each sender needs"}
+pagerduty_event_orchestration_integration: {holds: secrets, restore: "creating it again; it gets another key, which each sender needs"}
 pagerduty_event_orchestration_router: {holds: routing}
 pagerduty_event_orchestration_service: {holds: routing}
 pagerduty_event_orchestration_unrouted: {holds: routing}
@@ -224,14 +222,14 @@ pagerduty_incident_workflow_trigger: {holds: actor}
 pagerduty_jira_cloud_account_mapping_rule: {holds: actor}
 pagerduty_maintenance_window: {holds: actor}
 pagerduty_response_play: {holds: actor}
-pagerduty_ruleset: {holds: routing, restore: "creating it again; it gets another key, which each sender needs"}
+pagerduty_ruleset: {holds: secrets, restore: "creating it again; it gets another key, which each sender needs"}
 pagerduty_ruleset_rule: {holds: routing}
 pagerduty_schedule: {holds: routing}
 pagerduty_schedulev2: {holds: routing}
-pagerduty_service: {holds: routing}
+pagerduty_service: {holds: data, restore: "creating it again, without its incidents and with other integration keys", routine: [acknowledgement_timeout, alert_creation, alert_grouping, alert_grouping_parameters, alert_grouping_timeout, auto_pause_notifications_parameters, auto_resolve_timeout, escalation_policy, incident_urgency_rule, name, response_play, scheduled_actions, support_hours]}
 pagerduty_service_dependency: {holds: nothing}
 pagerduty_service_event_rule: {holds: routing}
-pagerduty_service_integration: {holds: routing, restore: "creating it again; it gets another key, which each sender needs"}
+pagerduty_service_integration: {holds: secrets, restore: "creating it again; it gets another key, which each sender needs"}
 pagerduty_slack_connection: {holds: routing}
 pagerduty_tag: {holds: nothing}
 pagerduty_tag_assignment: {holds: nothing}
@@ -245,7 +243,7 @@ pagerduty_webhook_subscription: {holds: actor}
 
 # Opsgenie
 opsgenie_alert_policy: {holds: routing}
-opsgenie_api_integration: {holds: routing, restore: "creating it again; it gets another key, which each sender needs"}
+opsgenie_api_integration: {holds: secrets, restore: "creating it again; it gets another key, which each sender needs"}
 opsgenie_custom_role: {holds: identity}
 opsgenie_email_integration: {holds: routing}
 opsgenie_escalation: {holds: routing}
@@ -259,7 +257,6 @@ opsgenie_schedule: {holds: routing}
 opsgenie_schedule_rotation: {holds: routing}
 opsgenie_service: {holds: nothing}
 opsgenie_service_incident_rule: {holds: routing}
-opsgenie_team: {holds: identity}
 opsgenie_team_routing_rule: {holds: routing}
 opsgenie_user: {holds: identity, privileges: {role: {unsafe: [Admin, Owner]}}}
 opsgenie_user_contact: {holds: routing}

@@ -39,19 +39,16 @@ github_actions_runner_group: {holds: identity}
 github_actions_variable: {holds: nothing}
 github_app_installation_repositories: {holds: identity}
 github_app_installation_repository: {holds: identity}
-github_branch_default: {holds: nothing}
 github_codespaces_organization_secret_repositories: {holds: identity}
 github_dependabot_organization_secret_repositories: {holds: identity}
 github_dependabot_organization_secret_repository: {holds: identity}
 github_emu_group_mapping: {holds: identity}
-github_issue_label: {holds: nothing}
 github_organization_block: {holds: identity}
 github_organization_custom_role: {holds: identity}
 github_organization_repository_role: {holds: identity}
 github_organization_security_manager: {holds: identity}
 github_organization_webhook: {holds: actor, acts: {configuration.url: {unsafe: "*"}}, effect: the organization's events are sent to that URL}
 github_repository_autolink_reference: {holds: nothing}
-github_repository_custom_property: {holds: nothing}
 github_repository_dependabot_security_updates: {holds: nothing}
 github_repository_deployment_branch_policy: {holds: identity}
 github_repository_environment_deployment_policy: {holds: identity}
@@ -70,17 +67,13 @@ tfe_notification_configuration: {holds: actor}
 tfe_organization: {holds: data, identity: [name], restore: "nothing; its workspaces and their states are deleted with it"}
 tfe_organization_membership: {holds: identity}
 tfe_organization_token: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
-tfe_policy: {holds: nothing}
-tfe_policy_set: {holds: nothing}
 tfe_policy_set_parameter: {holds: nothing, where: {sensitive: {"true": secrets}}}
 tfe_project: {holds: actor, acts: {auto_destroy_activity_duration: {unsafe: "?*"}}, effect: the infrastructure of the project's workspaces is destroyed after that long without activity}
 tfe_project_notification_configuration: {holds: actor}
-tfe_project_policy_set: {holds: nothing}
 tfe_project_variable_set: {holds: nothing}
 tfe_run_trigger: {holds: actor}
-tfe_sentinel_policy: {holds: nothing}
 tfe_team: {holds: identity}
-tfe_team_access: {holds: identity, privileges: {access: {unsafe: [admin, maintain]}}}
+tfe_team_access: {holds: identity, privileges: {access: {unsafe: admin}}}
 tfe_team_member: {holds: identity}
 tfe_team_members: {holds: identity}
 tfe_team_notification_configuration: {holds: actor}
@@ -90,8 +83,6 @@ tfe_team_project_access: {holds: identity, privileges: {access: {unsafe: [admin,
 tfe_team_token: {holds: secrets, credential: "true", restore: "nothing; a new one is another credential, and each client has to get it"}
 tfe_variable: {holds: nothing, where: {sensitive: {"true": secrets}}}
 tfe_workspace: {holds: data, restore: "a copy of its state", routine: [assessments_enabled, file_triggers_enabled, name, queue_all_runs, speculative_enabled, structured_run_output_enabled, tag_names, terraform_version, trigger_patterns, trigger_prefixes]}
-tfe_workspace_policy_set: {holds: nothing}
-tfe_workspace_run_task: {holds: nothing}
 tfe_workspace_variable_set: {holds: nothing}
 
 # Okta
@@ -99,19 +90,17 @@ okta_app_access_policy_assignment: {holds: identity}
 okta_app_bookmark: {holds: nothing}
 okta_app_group_assignment: {holds: identity}
 okta_app_group_assignments: {holds: identity}
-okta_app_oauth: {holds: identity, restore: "creating it again; it gets another ID and other keys, which each client needs"}
+okta_app_oauth: {holds: secrets, restore: "creating it again; it gets another ID and other keys, which each client needs"}
 okta_app_oauth_api_scope: {holds: identity, privileges: {scopes: {unsafe: "*.manage"}}}
 okta_app_oauth_post_logout_redirect_uri: {holds: identity}
 okta_app_oauth_redirect_uri: {holds: identity}
-okta_app_saml: {holds: identity, restore: "creating it again; it gets another ID and other keys, which each client needs"}
-okta_app_user: {holds: identity}
-okta_auth_server: {holds: identity, restore: "creating it again; it gets another ID and other keys, which each client needs"}
+okta_app_saml: {holds: keys, restore: "creating it again; it gets another ID and other keys, which each client needs"}
+okta_auth_server: {holds: keys, restore: "creating it again; it gets another ID and other keys, which each client needs"}
 okta_auth_server_claim: {holds: identity}
 okta_auth_server_claim_default: {holds: identity}
 okta_auth_server_policy: {holds: identity}
 okta_auth_server_policy_rule: {holds: identity}
 okta_auth_server_scope: {holds: identity}
-okta_email_customization: {holds: nothing}
 okta_email_template_settings: {holds: nothing}
 okta_group: {holds: identity}
 okta_group_memberships: {holds: identity}
@@ -120,19 +109,17 @@ okta_network_zone: {holds: network}
 okta_template_sms: {holds: nothing}
 okta_theme: {holds: nothing}
 okta_trusted_origin: {holds: identity}
-okta_user: {holds: identity}
 okta_user_group_memberships: {holds: identity}
 
 # Auth0
 auth0_action: {holds: actor}
 auth0_branding: {holds: nothing}
 auth0_branding_theme: {holds: nothing}
-auth0_client: {holds: identity, restore: "creating it again; it gets another ID and secret, which the application needs"}
+auth0_client: {holds: secrets, restore: "creating it again; it gets another ID and secret, which the application needs"}
 auth0_client_grant: {holds: identity}
 auth0_connection_client: {holds: identity}
 auth0_connection_clients: {holds: identity}
 auth0_custom_domain: {holds: routing}
-auth0_custom_domain_verification: {holds: nothing}
 auth0_email_provider: {holds: routing}
 auth0_email_template: {holds: nothing}
 auth0_log_stream: {holds: actor}
@@ -145,7 +132,7 @@ auth0_organization_members: {holds: identity}
 auth0_pages: {holds: nothing}
 auth0_prompt: {holds: nothing}
 auth0_prompt_custom_text: {holds: nothing}
-auth0_resource_server: {holds: identity}
+auth0_resource_server: {holds: identity, where: {signing_alg: {HS256: secrets}}}
 auth0_resource_server_scope: {holds: identity}
 auth0_resource_server_scopes: {holds: identity}
 auth0_role: {holds: identity}
