@@ -123,6 +123,19 @@ class LaterTypesTest {
                 .isEmpty();
     }
 
+    @Test
+    void in_its_edition_a_type_keeps_the_generic_finding_about_a_destructive_command() {
+        GuardedPlan plan = new GuardedPlan("")
+                .with(
+                        "datadog_monitor.it",
+                        null,
+                        GuardedPlan.yaml("{command: 'psql -c \"DROP DATABASE orders\"'}"),
+                        "create");
+
+        assertThat(findings(plan, GuardedPlan.CATALOG, 3))
+                .anyMatch(it -> it.tier().compareTo(Tier.HIGH) >= 0);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "datadog_monitor, 2, guarded",

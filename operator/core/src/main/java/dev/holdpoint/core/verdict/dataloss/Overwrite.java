@@ -86,7 +86,7 @@ public record Overwrite(String path, boolean restores, boolean known) {
     /** What acts by being made. Of a type that no catalog knows, nobody can say that it does not. */
     private static boolean runsNow(ClassifiedChange one) {
         TypeFacts facts = one.facts();
-        return !facts.known()
+        return !facts.forGenericChecks().known()
                 || one.member().isPresent()
                 || facts.traits().beyond()
                 || POD.matcher(Manifests.kind(one.action()).orElse(one.action().type()))
