@@ -144,6 +144,7 @@ public final class K3sCluster implements LocalCluster {
     private void forgetContainer() {
         Daemons guests = new Daemons(state.resolve("guests"));
         guests.names().forEach(guest -> guests.stop(guest, Duration.ZERO));
+        guests.stopStrays();
         List.of("kubeconfigs", "pki", "guests", "port").forEach(part -> FileTree.delete(state.resolve(part)));
     }
 

@@ -126,6 +126,8 @@ public final class NativeCluster implements LocalCluster {
                                 + " containers",
                         "Stop it first: ./holdpoint dev down --name=" + state.getFileName());
             }
+            // Stopping removes the record, and later commands find the cluster by it.
+            site.recordIn(state);
             GoTool.OF_A_CLUSTER.forEach(tools::binary);
             Runnable start = () -> Beside.run(() -> installation.surround(this), controlPlane::start);
             switch (pods) {

@@ -32,7 +32,10 @@ public final class NodeNetwork {
     }
 
     boolean hasAddress() {
-        return Command.of("ip", "-o", "addr", "show", "dev", "lo").run().contains(" " + site.nodeAddress() + "/");
+        return Command.of("ip", "-o", "addr", "show", "dev", "lo")
+                .attempt()
+                .output()
+                .contains(" " + site.nodeAddress() + "/");
     }
 
     private NodeFirewall firewall() {

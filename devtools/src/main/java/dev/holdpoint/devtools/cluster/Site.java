@@ -1,7 +1,5 @@
 package dev.holdpoint.devtools.cluster;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,32 +24,31 @@ public record Site(int number, boolean onOwnAddress) {
     private static final int WIDEST_NETWORK = 12;
 
     /**
-     * The recorded site of this state folder, or the first that is free; it is recorded then. A site of the other kind
-     * is kept only while its cluster has not been stopped.
+     * The recorded site of this state folder, or the first that is free; it is recorded then. A stopped cluster
+     * keeps its site only if that is free and of the wanted kind.
      */
     public static Site of(Path state, boolean onOwnAddress) {
-        Path file = state.resolve("site");
-        try {
-            Optional<Site> recorded = TextFile.readIfThere(file)
-                    .map(Site::parse)
-                    .filter(site -> site.onOwnAddress() == onOwnAddress
-                            || !new Daemons(state).names().isEmpty());
-            if (recorded.isPresent()) {
-                return recorded.get();
-            }
-            Site free = IntStream.range(0, SITES)
-                    .mapToObj(number -> new Site(number, onOwnAddress))
-                    .filter(Site::isFree)
-                    .findFirst()
-                    .orElseThrow(() -> new ClusterTrouble(
-                            "all " + SITES
-                                    + " places for a cluster on this machine are taken by other clusters, or by routes into 10.96.0.0/20 or 10.244.0.0/20",
-                            "Stop clusters that you don't need: `./holdpoint dev down`, with their HOLDPOINT_CACHE."));
-            Files.writeString(file, free.number() + (onOwnAddress ? "" : LOOPBACK));
-            return free;
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot record the cluster's place in " + file, e);
+        Optional<Site> recorded = TextFile.readIfThere(state.resolve("site"))
+                .map(Site::parse)
+                .filter(site -> !new Daemons(state).names().isEmpty()
+                        || (site.onOwnAddress() == onOwnAddress && site.isFree()));
+        if (recorded.isPresent()) {
+            return recorded.get();
         }
+        Site free = IntStream.range(0, SITES)
+                .mapToObj(number -> new Site(number, onOwnAddress))
+                .filter(Site::isFree)
+                .findFirst()
+                .orElseThrow(() -> new ClusterTrouble(
+                        "all " + SITES
+                                + " places for a cluster on this machine are taken by other clusters, or by routes into 10.96.0.0/20 or 10.244.0.0/20",
+                        "Stop clusters that you don't need: `./holdpoint dev down`, with their HOLDPOINT_CACHE."));
+        free.recordIn(state);
+        return free;
+    }
+
+    void recordIn(Path state) {
+        TextFile.write(state.resolve("site"), number + (onOwnAddress ? "" : LOOPBACK));
     }
 
     /** Earlier releases recorded only the number, and gave root's clusters their own address. */

@@ -87,7 +87,7 @@ public final class DemoCommand implements Callable<Integer> {
         LocalInstallation plain = new LocalInstallation(root, cache, name, progress, aws);
         LocalInstallation installation = example.map(plain::with).orElse(plain);
         if (!fast) {
-            providers.running(name).down();
+            providers.recorded(name).ifPresent(any -> providers.running(name).down());
             providers.forget(name);
             installation.forget();
         }

@@ -130,13 +130,16 @@ public final class FirstDay implements ClusterInstallation {
         TextFile.write(home().resolve(".terraformrc"), webapp.cliConfiguration(LocalRegistry.url(cluster)));
     }
 
-    /** Points {@code init} at this machine's stand-ins for the forge, the registries and AWS. */
+    /** Points {@code init} at this machine's stand-ins for the forge, the registries and AWS. The shell splits these flags at spaces, so
+     * they name a copy of the certificate outside the cache. */
     private String localFlags(LocalCluster cluster) {
         return ("--repo %1$s --ca-file %2$s --provider-registry %3$s --module-registry %3$s --release-mirror %3$s"
                         + " --provider-ca-file %2$s --cloud-env AWS_ENDPOINT_URL=%4$s --set pullPolicy=Never")
                 .formatted(
                         gitea(cluster).url() + "/" + REPOSITORY,
-                        cluster.authority().certificateFile(),
+                        TextFile.write(
+                                servers.guests().temporaryFolder().resolve("ca.crt"),
+                                gitea(cluster).caBundle()),
                         LocalRegistry.url(cluster),
                         FakeAws.endpoint(cluster));
     }
