@@ -49,6 +49,7 @@ class LaterTypesTest {
     /** A guess, and the finding that takes its place where the entry knows the attribute. */
     private static final Map<String, String> MORE_EXACT = Map.of(
             "ASK guarded-update HIGH", "REFUSE guarded CRITICAL",
+            "ASK content-removed HIGH", "ASK protection-lowered HIGH",
             "ASK protection-lowered HIGH", "ASK identity-widened HIGH");
 
     /** A harmless value, and one that a generic check flags. */
