@@ -9,6 +9,7 @@ import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Names the stacks that an output's new value reaches. Only this stack's signed settings are read, so that all roles agree. */
 final class OutputChanged implements Check {
@@ -26,7 +27,7 @@ final class OutputChanged implements Check {
 
     @Override
     public List<Finding> judge(CheckInput seen) {
-        Set<String> consumers = Set.copyOf(seen.terms().outputConsumers());
+        Set<String> consumers = new TreeSet<>(seen.terms().outputConsumers());
         List<String> changed = names(seen, Effect.UPDATE);
         List<String> removed = names(seen, Effect.DELETE);
         if (consumers.isEmpty() || (changed.isEmpty() && removed.isEmpty())) {
