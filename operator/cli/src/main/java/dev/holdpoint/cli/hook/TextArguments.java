@@ -14,14 +14,19 @@ final class TextArguments {
                             + " pgrep pkill zgrep ggrep gsed gawk tldr"
                             + " pip pip3 pytest curl wget logger gh glab tea terraform tofu opentofu kubectl-holdpoint"
                             + " aws az gsutil bq helm pulumi cdk write-host write-output select-string sls findstr"
-                            // Test runners, linters and formatters take folders, which are often named after a tool.
-                            + " jest vitest mocha ava rspec eslint prettier tsc ruff mypy flake8 pylint"
                             // LocalStack's wrappers reach no cloud.
                             + " tflocal awslocal cdklocal pulumilocal holdpoint")
                     .split(" "));
 
-    private static final Set<String> TAKE_CODE =
-            Set.of("python python3 node ruby perl php go psql mysql sqlite3 claude codex gemini git".split(" "));
+    /**
+     * Test runners, linters and formatters take folders, which are often named after a tool. Among another program's arguments,
+     * these words prove nothing: {@code concurrently tsc "cdk deploy"} runs both.
+     */
+    private static final Set<String> TAKE_FOLDERS =
+            Set.of("jest vitest mocha ava rspec eslint prettier tsc ruff mypy flake8 pylint".split(" "));
+
+    private static final Set<String> TAKE_CODE = Set.of(
+            "python python3 node ruby perl php go jest vitest psql mysql sqlite3 claude codex gemini git".split(" "));
 
     private static final Set<String> TEXT_OPTIONS =
             Set.of(("-m -t -s -b -p -k -q --message --title --body --reason --description"
@@ -31,6 +36,9 @@ final class TextArguments {
     /** Tools after which folders are named, and which have no flag without a value that looks like a test selector. */
     private static final Set<String> NAME_FOLDERS =
             Set.of("cdk", "aws-cdk", "cdktf", "pulumi", "terragrunt", "sam", "serverless");
+
+    /** More such tools, for paths after a test runner. In {@code gsutil -m rm} and {@code make -k destroy}, the flag has no value. */
+    private static final Set<String> NAME_TEST_FOLDERS = Set.of("aws", "az", "gcloud", "helm", "kubectl");
 
     /** The word {@code test} is that of {@code yarn test} and {@code go test}. */
     private static final Set<String> RUN_TESTS = Set.of("jest", "vitest", "mocha", "ava", "rspec", "pytest", "test");
@@ -51,7 +59,7 @@ final class TextArguments {
     }
 
     static boolean startNothing(String program) {
-        return START_NOTHING.contains(program);
+        return START_NOTHING.contains(program) || TAKE_FOLDERS.contains(program);
     }
 
     /** Whether the program's arguments with blanks are prose or another language's code. */
@@ -87,7 +95,7 @@ final class TextArguments {
      * @param testPath whether the program's word is a path that follows a test runner
      */
     static List<String> withoutTestSelectors(String program, boolean testPath, List<String> arguments) {
-        if (!testPath && !NAME_FOLDERS.contains(program)) {
+        if (!(testPath && NAME_TEST_FOLDERS.contains(program)) && !NAME_FOLDERS.contains(program)) {
             return arguments;
         }
         List<String> kept = new ArrayList<>();

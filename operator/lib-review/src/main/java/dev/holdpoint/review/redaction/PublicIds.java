@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Collects the ids and names that look like keys and are none, such as the id of a Cloudflare zone, or a bucket name with a random suffix. */
 final class PublicIds {
@@ -94,9 +93,9 @@ final class PublicIds {
         if (ids.isEmpty()) {
             return false;
         }
-        String rest = Arrays.stream(word.split("/", -1))
+        List<String> rest = Arrays.stream(word.split("/", -1))
                 .filter(part -> !ids.contains(part))
-                .collect(Collectors.joining("/"));
-        return !Patterns.random(rest);
+                .toList();
+        return rest.stream().noneMatch(Patterns::random) && !Patterns.random(String.join("/", rest));
     }
 }

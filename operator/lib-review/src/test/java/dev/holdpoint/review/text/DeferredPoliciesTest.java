@@ -142,6 +142,81 @@ class DeferredPoliciesTest {
                 words);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        ~~           |
+        _MORE = null | known only after apply
+        _MORE = []   | known only after apply
+        """)
+    void a_placeholder_in_a_source_document_can_become_anything(String member, String words) {
+        String files = """
+                data "aws_iam_policy_document" "run" {
+                  source_policy_documents = [replace(jsonencode({
+                    Statement = [{ Effect = "Allow", Action = ["ecs:RunTask", "iam:PassRole"], Resource = aws_ecs_task_definition.web.arn }]
+                    %s
+                  }), "_MORE", file("more.txt"))]
+                }
+                resource "aws_iam_policy" "run" { policy = data.aws_iam_policy_document.run.json }
+                """.formatted(member);
+        GuardedPlan plan = reading(
+                deploy("", "web", RUN.formatted("web:7")),
+                AWS,
+                "data.aws_iam_policy_document.run",
+                "aws_iam_policy_document",
+                "{json: UNKNOWN, source_policy_documents: [UNKNOWN]}");
+
+        assertSays(review(plan, Map.of("main.tf", files, "more.txt", "")), words);
+    }
+
+    @Test
+    void a_dynamic_block_in_the_json_syntax_is_not_overlooked() {
+        String file = """
+                {"data": {"aws_iam_policy_document": {"run": {"statement": [{
+                   "actions": ["ecs:RunTask"],
+                   "principals": [{"type": "AWS", "identifiers": ["${aws_ecs_task_definition.web.arn}"]}],
+                   "dynamic": {"principals": {"for_each": [1], "content": {"type": "AWS", "identifiers": ["*"]}}}}]}}},
+                 "resource": {"aws_iam_policy": {"run": {"policy": "${data.aws_iam_policy_document.run.json}"}}}}
+                """;
+        String old = "{Version: '2012-10-17', Statement: [{Effect: Allow, Action: 'ecs:RunTask', Principal: {AWS: '"
+                + ARN + "web:7'}}]}";
+        GuardedPlan plan = reading(
+                deploy("", "web", old),
+                AWS,
+                "data.aws_iam_policy_document.run",
+                "aws_iam_policy_document",
+                "{json: UNKNOWN, statement: [{actions: ['ecs:RunTask'], principals: [{type: AWS, identifiers: [UNKNOWN]}, {type: AWS, identifiers: ['*']}]}]}");
+
+        assertSays(review(plan, Map.of("main.tf.json", file)), "known only after apply");
+    }
+
+    /** The provider reads the names in a policy's JSON in any case. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        ~~                                                     |
+        { Role = "roles/run.admin", Members = ["allUsers"] }   | known only after apply
+        """)
+    void a_google_binding_with_other_names_is_not_overlooked(String binding, String words) {
+        String old = GuardedPlan.yaml("{bindings: [{role: roles/run.invoker, members: ['group:" + ARN + "web']}]}")
+                .toString();
+        GuardedPlan plan = deploy("", "web", "{}");
+        plan.json.withArray("/resource_changes").remove(3);
+        plan.with(
+                "google_cloud_run_v2_service_iam_policy.web",
+                GuardedPlan.yaml("{name: web}").put("policy_data", old),
+                GuardedPlan.yaml("{name: web, policy_data: UNKNOWN}"),
+                "update");
+        String files = """
+                resource "google_cloud_run_v2_service_iam_policy" "web" {
+                  policy_data = jsonencode({ bindings = [
+                    { role = "roles/run.invoker", members = ["group:${aws_ecs_task_definition.web.arn_without_revision}"] },
+                    %s
+                  ] })
+                }
+                """.formatted(binding);
+
+        assertSays(review(plan, Map.of("main.tf", files)), words);
+    }
+
     @Test
     void a_sensitive_variable_is_not_named_as_a_known_part() {
         String files = """

@@ -40,6 +40,17 @@ class PlainValuesTest {
     }
 
     @Test
+    void a_key_in_a_path_stays_masked_beside_a_generated_name() {
+        String key = "7d0083097330ff0b9726038ef9c1f002";
+        String review = new GuardedPlan("aws_ebs_volume.other")
+                .creates("google_storage_bucket.it", "{name: shopk3x9q2mz7vw4ty8b}")
+                .creates("acme_app.it", "{source: shopk3x9q2mz7vw4ty8b/db/" + key + "}")
+                .review();
+
+        assertThat(review).contains("shopk3x9q2mz7vw4ty8b").doesNotContain(key);
+    }
+
+    @Test
     void a_generated_name_is_shown_in_ids_too_unless_it_is_sensitive() {
         GuardedPlan plan = new GuardedPlan("aws_ebs_volume.other")
                 .with("azurerm_storage_account.it", GuardedPlan.yaml("{name: stshopexports8f3k2j9x}"), null, "delete")

@@ -54,7 +54,8 @@ final class DocumentStatements {
         List<Value> statements = new ArrayList<>();
         for (Value source : sources) {
             statements.addAll(statements(source));
-            if (!hasOnly(source, Set.of(STATEMENT), "Version")) {
+            // An empty member counts too, because its name may be a placeholder that the configuration replaces.
+            if (!(source instanceof Value.Fields(var members) && hasOnly(members, Set.of(STATEMENT), "Version"))) {
                 statements.add(Value.unknown());
             }
         }
@@ -64,7 +65,7 @@ final class DocumentStatements {
                 .filter(Objects::nonNull)
                 .toList();
         // Of two statements with one id, the provider keeps only one.
-        if (!hasOnly(document, READ, "version") || new HashSet<>(ids).size() < ids.size()) {
+        if (!hasOnly(set(document), READ, "version") || new HashSet<>(ids).size() < ids.size()) {
             statements.add(Value.unknown());
         }
         return Value.Fields.of(Map.of("Version", VERSION, STATEMENT, new Value.Many(statements)));
@@ -86,10 +87,9 @@ final class DocumentStatements {
                 .isPresent();
     }
 
-    private static boolean hasOnly(Value document, Set<String> names, String version) {
-        return document instanceof Value.Fields
-                && set(document).entrySet().stream()
-                        .allMatch(it -> names.contains(it.getKey()) || it.equals(Map.entry(version, VERSION)));
+    private static boolean hasOnly(Map<String, Value> members, Set<String> names, String version) {
+        return members.entrySet().stream()
+                .allMatch(it -> names.contains(it.getKey()) || it.equals(Map.entry(version, VERSION)));
     }
 
     private static Value statement(Value block) {

@@ -37,8 +37,15 @@ final class GoogleBindings {
         return Stream.of(forecast, old)
                         .allMatch(it -> PolicyForecast.isKnown(it)
                                 && it instanceof Value.Fields(var members)
-                                && members.keySet().equals(Set.of(BINDINGS)))
+                                && members.keySet().equals(Set.of(BINDINGS))
+                                && items(it, BINDINGS).allMatch(GoogleBindings::hasOnlyComparedNames))
                 && grants(forecast).equals(grants(old));
+    }
+
+    /** The provider also reads other spellings, such as {@code Members}. */
+    private static boolean hasOnlyComparedNames(Value binding) {
+        return binding instanceof Value.Fields(var members)
+                && Set.of("role", "members", "condition").containsAll(members.keySet());
     }
 
     /** The known roles that known members get, as clauses. */

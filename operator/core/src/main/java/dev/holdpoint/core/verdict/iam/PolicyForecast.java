@@ -126,8 +126,9 @@ final class PolicyForecast {
         return isKnown(value) ? value : planned;
     }
 
+    /** The JSON syntax writes dynamic blocks as one member, which may add to any other. */
     private static ValueOutline member(ValueOutline block, String name) {
-        return block instanceof ValueOutline.Members(var members)
+        return block instanceof ValueOutline.Members(var members) && !members.containsKey("dynamic")
                 ? members.getOrDefault(name, ValueOutline.Special.UNKNOWN)
                 : ValueOutline.Special.UNKNOWN;
     }
