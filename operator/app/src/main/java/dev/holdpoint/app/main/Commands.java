@@ -94,7 +94,7 @@ final class Commands {
 
     private static final Map<String, List<String>> IN_CLONE = Map.of(
             "demo",
-            List.of("--estate", "--fast", "--name", "--record", "--verbose"),
+            List.of("--containers", "--estate", "--fast", "--name", "--record", "--verbose"),
             "test",
             List.of("--fast", "--full", "--integration", "--list-suites", "--only", "--suite"),
             "lint",
