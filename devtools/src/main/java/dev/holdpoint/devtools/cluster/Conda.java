@@ -76,6 +76,12 @@ public final class Conda {
                 environment, environment.toString(), cache, progress, name + " " + version, name + "=" + version);
     }
 
+    /** The same in any folder. Its files are no hard links into the cache, so they may get another owner. */
+    public Path installOutsideCache(Path folder, String name, String version, Cache cache, Progress progress) {
+        return install(
+                folder, folder.toString(), cache, progress, name + " for another user", "--copy", name + "=" + version);
+    }
+
     private static Path environment(String name, String version, Cache cache) {
         return cache.folder("tools", "conda").resolve(name + "-" + version);
     }

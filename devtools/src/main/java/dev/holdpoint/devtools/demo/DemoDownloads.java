@@ -55,7 +55,7 @@ public final class DemoDownloads {
         if (tools.unavailable(GoTool.GITEA).isEmpty()) {
             tools.binary(GoTool.GITEA);
             tools.binary(GoTool.MINIO);
-            PostgresPackage.install(cache, progress);
+            new PostgresPackage(cache, progress).install();
             CondaProvider.RANDOM.install(cache, progress);
             CondaProvider.POSTGRESQL.install(cache, progress);
         }

@@ -45,7 +45,7 @@ public final class ExampleOrders {
         this.tools = new GoTools(root, cache, progress);
         this.cluster = cluster;
         this.postgres = new PostgresServer(
-                PostgresPackage.install(cache, progress),
+                new PostgresPackage(cache, progress),
                 folder.resolve("postgres"),
                 cluster.nodeAddress(),
                 cluster.port(NodePorts.POSTGRES));

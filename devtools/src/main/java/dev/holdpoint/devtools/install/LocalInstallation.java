@@ -49,6 +49,9 @@ public final class LocalInstallation implements ClusterInstallation {
     private Optional<ExampleShop> example = Optional.empty();
     private volatile Optional<Images.Imported> images = Optional.empty();
 
+    /** Waits for the build that {@link #surround} has started. */
+    private volatile Runnable imageBuild = () -> {};
+
     /** What the rules were installed with. */
     private volatile PolicyValues values = Release.values(List.of(), "", "secrets", "");
 
@@ -155,15 +158,14 @@ public final class LocalInstallation implements ClusterInstallation {
         return cache.folder("clusters", name, "git");
     }
 
-    /** The Git server and its people, and Holdpoint's image, whose build needs no cluster either. */
+    /** The Git server and its people, and the start of the image's build, which needs no cluster either. */
     @Override
     public void surround(LocalCluster cluster) {
         if (hasNode(cluster)) {
-            Beside.run(
-                    () -> new Images(root, cache, progress).buildFor(cluster),
-                    () -> example.ifPresentOrElse(
-                            shop -> progress.step("starting Gitea, PostgreSQL and MinIO", () -> shop.start(cluster)),
-                            () -> new LocalGitServer(gitFolder()).start(cluster, daemons(), people(), estate())));
+            imageBuild = Beside.start(() -> new Images(root, cache, progress).buildFor(cluster));
+            example.ifPresentOrElse(
+                    shop -> progress.step("starting Gitea, PostgreSQL and MinIO", () -> shop.start(cluster)),
+                    () -> new LocalGitServer(gitFolder()).start(cluster, daemons(), people(), estate()));
         }
     }
 
@@ -177,8 +179,11 @@ public final class LocalInstallation implements ClusterInstallation {
         progress.step(
                 "importing images, installing kinds and rules",
                 () -> Beside.run(
-                        () -> images = Optional.of(new Images(root, cache, progress)
-                                .importTo(cluster, example.isPresent() ? Optional.empty() : Optional.of(engine()))),
+                        () -> {
+                            imageBuild.run();
+                            images = Optional.of(new Images(root, cache, progress)
+                                    .importTo(cluster, example.isPresent() ? Optional.empty() : Optional.of(engine())));
+                        },
                         () -> base(cluster)));
     }
 

@@ -23,14 +23,15 @@ public final class PostgresServer {
 
     private static final String DAEMON = "postgres";
 
+    private final PostgresPackage postgres;
     private final Path programs;
     private final Path folder;
     private final String address;
     private final int port;
 
-    /** @param programs see {@link PostgresPackage} */
-    public PostgresServer(Path programs, Path folder, String address, int port) {
-        this.programs = programs;
+    public PostgresServer(PostgresPackage postgres, Path folder, String address, int port) {
+        this.postgres = postgres;
+        this.programs = postgres.install();
         this.folder = folder;
         this.address = address;
         this.port = port;
@@ -41,7 +42,7 @@ public final class PostgresServer {
         if (daemons.alive(DAEMON).isPresent()) {
             return;
         }
-        PostgresUser user = PostgresUser.of(programs, folder, daemons);
+        PostgresUser user = PostgresUser.of(postgres, folder, daemons);
         Path data = user.folder().resolve("data");
         boolean fresh = !Files.exists(data);
         if (fresh) {

@@ -2,7 +2,6 @@ package dev.holdpoint.devtools.postgres;
 
 import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.Daemons;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,8 @@ import java.util.List;
 record PostgresUser(List<String> prefix, Path programs, Path folder) {
     private static final String NOBODY = "65534";
 
-    static PostgresUser of(Path programs, Path folder, Daemons daemons) {
+    static PostgresUser of(PostgresPackage postgres, Path folder, Daemons daemons) {
+        Path programs = postgres.install();
         if (!Command.of("id", "-u").run().strip().equals("0")) {
             return new PostgresUser(List.of(), programs, folder);
         }
@@ -26,21 +26,15 @@ record PostgresUser(List<String> prefix, Path programs, Path folder) {
                 new PostgresUser(List.of("unshare", "--map-user=" + NOBODY, "--map-group=" + NOBODY), programs, folder);
         return Command.of(mapped.words("postgres", "--version")).attempt().ok()
                 ? mapped
-                : nobody(programs, daemons.temporaryFolder());
+                : nobody(postgres, daemons.temporaryFolder());
     }
 
-    /** Docker's default profile denies user namespaces. Root's cache is private, so the programs are copied out of it. */
-    private static PostgresUser nobody(Path programs, Path folder) {
-        Path copy = folder.resolve("postgresql");
-        if (!Files.exists(copy)) {
-            Command.of("cp", "-R", programs.getParent().toString(), copy.toString())
-                    .run();
-            Command.of("chown", "-hR", NOBODY + ":" + NOBODY, folder.toString()).run();
-        }
+    /** Docker's default profile denies user namespaces. Root's cache is private, so the programs are installed outside it. */
+    private static PostgresUser nobody(PostgresPackage postgres, Path folder) {
+        Path programs = postgres.installIn(folder.resolve("postgresql"));
+        Command.of("chown", "-hR", NOBODY + ":" + NOBODY, folder.toString()).run();
         return new PostgresUser(
-                List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"),
-                copy.resolve(programs.getFileName()),
-                folder);
+                List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"), programs, folder);
     }
 
     List<String> words(String program, String... arguments) {

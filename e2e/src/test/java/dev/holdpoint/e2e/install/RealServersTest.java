@@ -36,7 +36,7 @@ class RealServersTest extends OnSharedInstallation {
     void a_guarded_database_is_replaced_after_a_lift_with_a_tested_dump_and_restored() throws IOException {
         new LocalRegistry(cache, progress).with(CondaProvider.POSTGRESQL);
         PostgresServer server = new PostgresServer(
-                PostgresPackage.install(cache, progress),
+                new PostgresPackage(cache, progress),
                 installation.folder().resolve("postgres"),
                 site.cluster().nodeAddress(),
                 NodePorts.POSTGRES);
