@@ -49,7 +49,6 @@ public final class LocalInstallation implements ClusterInstallation {
     private Optional<ExampleShop> example = Optional.empty();
     private volatile Optional<Images.Imported> images = Optional.empty();
 
-    /** Waits for the build that {@link #surround} has started. */
     private volatile Runnable imageBuild = () -> {};
 
     /** What the rules were installed with. */
@@ -169,6 +168,11 @@ public final class LocalInstallation implements ClusterInstallation {
         }
     }
 
+    /** Waits for the build that {@link #surround} has started. */
+    public void awaitImage() {
+        imageBuild.run();
+    }
+
     /** Kinds and rules, and images, which are only stored. */
     @Override
     public void prepare(LocalCluster cluster) {
@@ -180,7 +184,7 @@ public final class LocalInstallation implements ClusterInstallation {
                 "importing images, installing kinds and rules",
                 () -> Beside.run(
                         () -> {
-                            imageBuild.run();
+                            awaitImage();
                             images = Optional.of(new Images(root, cache, progress)
                                     .importTo(cluster, example.isPresent() ? Optional.empty() : Optional.of(engine())));
                         },

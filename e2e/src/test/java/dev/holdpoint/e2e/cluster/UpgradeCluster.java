@@ -20,6 +20,7 @@ public final class UpgradeCluster {
             ClusterExtension.orDown(one, () -> {
                 one.up();
                 local.surround(one);
+                local.awaitImage();
             });
             return one;
         });
