@@ -8,10 +8,12 @@ import java.util.List;
 
 /** Commands to paste for looking into a running cluster. */
 public record ClusterHints(LocalCluster cluster, Path kubectl) {
-    /** They make {@code kubectl} use this cluster. */
+    /** They make {@code kubectl} use this cluster, and keep its discovery cache out of the user's home. */
     public List<String> signIn() {
+        Path kubeconfig = cluster.adminKubeconfig();
         return List.of(
-                "export KUBECONFIG=" + ShellWord.of(cluster.adminKubeconfig()),
+                "export KUBECONFIG=" + ShellWord.of(kubeconfig),
+                "export KUBECACHEDIR=" + ShellWord.of(kubeconfig.resolveSibling("cache")),
                 "alias kubectl=" + ShellWord.of(ShellWord.of(kubectl)));
     }
 
