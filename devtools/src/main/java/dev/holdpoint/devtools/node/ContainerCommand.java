@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The process that stands in for a container: Holdpoint's JVM, or a {@code cp} out of an image. It inherits no variable
+ * The process that replaces a container: Holdpoint's JVM, or a {@code cp} out of an image. It inherits no variable
  * of the node.
  *
  * @param port the first of the pod's ports
