@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -214,6 +215,22 @@ abstract class ForgeApprovalContract extends OnForge {
         shop.approve("dora");
         assertThat(afterCounting()).isEqualTo(Phase.Approved);
         assertThat(shop.status().approval.approvers).containsExactly("dora");
+    }
+
+    @Test
+    void an_approval_counts_although_its_commit_was_pushed_after_the_attestor_fetched() throws IOException {
+        Queue<Runnable> meanwhile = shop().beforeTheAttestorReadsReviews();
+        shop.published();
+        WorkingCopy ben = cloneAs("ben").checkout(ForgeShop.BRANCH);
+        meanwhile.add(() -> {
+            ben.git("commit", "-q", "--allow-empty", "-m", "Run the checks again");
+            ben.push(ForgeShop.BRANCH);
+            shop.approve("carl");
+        });
+
+        shop.roles.attest();
+
+        assertThat(shop.votes()).as(shop.status().message).isEqualTo(Map.of("carl", "approve"));
     }
 
     @Test

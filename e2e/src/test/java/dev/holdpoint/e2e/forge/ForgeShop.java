@@ -23,6 +23,7 @@ import dev.holdpoint.testing.GitShop;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -68,6 +71,22 @@ final class ForgeShop implements AutoCloseable {
         Forge operator = hosted.forge("operator");
         Forge attestor = hosted.forge("attestor");
         roles = new ShopAtWork(world, Shop.NOW, any -> operator, any -> attestor);
+    }
+
+    /** Restarts the roles. An event in the returned queue happens after the attestor has fetched from Git. */
+    Queue<Runnable> beforeTheAttestorReadsReviews() {
+        Forge operator = hosted.forge("operator");
+        Forge real = hosted.forge("attestor");
+        Queue<Runnable> events = new ConcurrentLinkedQueue<>();
+        Forge attestor = (Forge) Proxy.newProxyInstance(
+                Forge.class.getClassLoader(), new Class<?>[] {Forge.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("reviews")) {
+                        Optional.ofNullable(events.poll()).ifPresent(Runnable::run);
+                    }
+                    return method.invoke(real, arguments);
+                });
+        roles = new ShopAtWork(world, Shop.NOW, any -> operator, any -> attestor);
+        return events;
     }
 
     private void withForge(HasMetadata settings) {

@@ -7,6 +7,8 @@ import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.git.Repository;
+import dev.holdpoint.ports.git.UntrustedRef;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.pullrequest.CommentCommand;
@@ -53,9 +55,24 @@ record ReviewBinding(ChangeContext context, Changes changes, Forge forge, Forge.
     }
 
     private boolean approvesPlan(ForgeReview review, PlanHeads heads) {
-        return review.decision() == Decision.APPROVE
-                && context.settings().roster().holderOf(review.account()).isPresent()
-                && (heads.showedPlan(review.commit(), review.submitted()) || (wasMoved(review) && keepsEdits(heads)));
+        if (review.decision() != Decision.APPROVE
+                || context.settings().roster().holderOf(review.account()).isEmpty()) {
+            return false;
+        }
+        fetch(review.commit());
+        return heads.showedPlan(review.commit(), review.submitted()) || (wasMoved(review) && keepsEdits(heads));
+    }
+
+    /** The commit may have been pushed since this reconcile fetched, and the reviews are read again only after another update. */
+    private void fetch(String commit) {
+        Repository repository = context.repository();
+        if (commit.matches("[0-9a-f]{40}")
+                && !repository.contains(commit, commit)
+                && repository.holding(context.refs(), forge.headRef(pull.number()), commit)
+                        instanceof UntrustedRef.Missing
+                && commit.equals(pull.headCommit())) {
+            throw headLags();
+        }
     }
 
     /** GitHub moves an approval to a clean merge of the base branch. Only the ledger then knows that it was given in this round. */
@@ -71,9 +88,12 @@ record ReviewBinding(ChangeContext context, Changes changes, Forge forge, Forge.
     /** A recorded dismissal is final, so a head that cannot be read must not cause one. */
     private boolean keepsEdits(PlanHeads heads) {
         if (!MergeRules.fetchHead(context, forge, pull)) {
-            throw new Lagging(
-                    "the head of pull request " + pull.number() + " cannot be fetched yet; Holdpoint retries");
+            throw headLags();
         }
         return heads.hasEdits(pull.headCommit());
+    }
+
+    private Lagging headLags() {
+        return new Lagging("the head of pull request " + pull.number() + " cannot be fetched yet; Holdpoint retries");
     }
 }
