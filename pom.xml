@@ -874,7 +874,7 @@
     </profile>
     <!--
       -Dholdpoint.part=clusters runs the tests of a suite that need an API server or pods, and -Dholdpoint.part=others the rest.
-      Both run after a build, compile nothing, and keep their reports apart.
+      Both run at once after a build, so neither may write a class, or a file of the other.
     -->
     <profile>
       <id>part</id>

@@ -77,7 +77,7 @@ test_progress() {
 
 # One failed test hides no other module's; the summary decides. A test process that dies still ends the build.
 play() {
-  mvn -B -ntp -fae -T2 -Dmaven.test.failure.ignore=true \
+  nice -n "${niceness:-0}" "$(type -P mvn || echo "$here/mvnw")" -B -ntp -fae -T2 -Dmaven.test.failure.ignore=true \
     -Dholdpoint.keep="$keep" -Dholdpoint.passed="${passed_tests:-}" \
     -f "$here/pom.xml" "$@" 2>&1 | tee -a "$here/target/test${part:+-$part}.log" | test_progress
 }
@@ -102,9 +102,9 @@ tests_are_built() {
 
 build_tests() { tests_are_built || play_whole_build package -Dholdpoint.quick -DskipTests; }
 
-# Takes a PART of the integration tests (see pom.xml).
+# Takes a PART of the integration tests (see pom.xml) and its NICENESS.
 play_part() {
-  local part="$1" status=0
+  local part="$1" niceness="$2" status=0
   : >"$here/target/test-$part.log"
   say "$part: its log is $here/target/test-$part.log"
   play test -Dholdpoint.quick -Dholdpoint.suite=integration -Dholdpoint.part="$part" || status=$?
@@ -112,12 +112,12 @@ play_part() {
   return "$status"
 }
 
-# One part after the other: together they saturate two processors, and the journeys' waits need some room.
+# The tests on clusters wait for much of their time, so the others compute beside them. Those have timeouts too, and so yield
+# only a little. A pipeline runs both parts, and Ctrl-C reaches both.
 play_integration() {
   local status=0
   build_tests || return
-  play_part clusters || status=$?
-  play_part others || status=$?
+  { play_part clusters 0 >&3 | play_part others 5; } 3>&1 || status=$?
   cat "$here"/target/test-{clusters,others}.log >>"$here/target/test.log"
   return "$status"
 }
