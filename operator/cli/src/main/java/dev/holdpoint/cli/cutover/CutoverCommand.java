@@ -157,7 +157,7 @@ public final class CutoverCommand extends CliCommand {
             LocalEngine engine = new LocalEngine(stacks.getFirst().stack().getSpec().engine.name, user.environment());
             Workplace machine = new ThisMachine(stacks.getFirst(), engine);
             if (undo) {
-                return new CutoverUndo(stacks, machine, terminal).run();
+                return new CutoverUndo(stacks, ledger, machine, terminal).run();
             }
             return new Cutover(machine, new ModeSwitch.Waivers(allowEmpty, skipCheckRun), terminal).run(stacks, ledger);
         }

@@ -8,6 +8,8 @@ import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.core.backend.BackendStatus.Reason;
+import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.TakeIns;
 import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.review.text.Sentences;
 import java.util.List;
@@ -15,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Hands stacks back to the team's pipeline. The attestor writes their last states and unlocks, once they observe. */
-record CutoverUndo(List<ClusterStack> stacks, Workplace user, UserTerminal terminal) {
+record CutoverUndo(List<ClusterStack> stacks, History ledger, Workplace user, UserTerminal terminal) {
     /** Returns the exit code. */
     int run() {
         Map<String, S3Backend> backends = new TreeMap<>();
@@ -45,6 +47,7 @@ record CutoverUndo(List<ClusterStack> stacks, Workplace user, UserTerminal termi
                 throw UserError.refused(Sentences.visible(condition.message()) + " Nothing was signed.");
             }
         }
+        unmergedEdits().forEach(terminal::say);
         SettingsRoute route = user.route();
         List<String> names = enforcing.stream().map(ClusterStack::name).toList();
         String title = StackFile.title("Only observe", names);
@@ -78,6 +81,19 @@ record CutoverUndo(List<ClusterStack> stacks, Workplace user, UserTerminal termi
         }
         enforcing.forEach(ClusterStack::awaitInForce);
         return Exit.DONE;
+    }
+
+    /** Only Holdpoint holds other changes until the edits of a take-in are merged. The team's pipeline does not. */
+    private List<String> unmergedEdits() {
+        return stacks.stream()
+                .flatMap(
+                        stack -> new TakeIns(ledger)
+                                .awaited(stack.name()).stream()
+                                        .map(
+                                                number -> "Warning: " + stack.name()
+                                                        + " was changed outside Holdpoint, and pull request " + number
+                                                        + " has those edits. Unless it is merged, your pipeline's next apply undoes them."))
+                .toList();
     }
 
     private void sayHowToSkipTheWait(List<ClusterStack> enforcing) {
@@ -117,7 +133,10 @@ record CutoverUndo(List<ClusterStack> stacks, Workplace user, UserTerminal termi
             terminal.say("  In your plan roles, every Deny of these states");
         }
         terminal.say("");
-        terminal.say("Next: run `" + user.engine() + " plan`, which should show no changes."
+        List<String> unmerged = unmergedEdits();
+        unmerged.forEach(terminal::say);
+        terminal.say("Next: " + (unmerged.isEmpty() ? "" : "merge those edits, and ") + "run `" + user.engine()
+                + " plan` on the base branch, which should show no changes."
                 + " Then turn your pipeline on, let people merge again, and remove the apply role.");
         return Exit.DONE;
     }
